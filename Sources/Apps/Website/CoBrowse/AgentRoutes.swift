@@ -71,7 +71,8 @@ struct AgentRoutes: Sendable {
     private var services: Services { store.services }
 
     var routes: [Route] {
-        let (agent, path) = (Access.permission(.coBrowse), "/cobrowse-sessions/{id}")
+        let agent = Access.permission(.coBrowse)
+        let path = "/cobrowse-sessions/{id}"
         return [
             Route(
                 .get, "/conversations/{id}/cobrowse", "Read a conversation's co-browse state", access: agent,
@@ -109,7 +110,7 @@ struct AgentRoutes: Sendable {
 
     @Sendable private func read(_ call: Call, _ user: Principal) async throws -> CoBrowseOverview {
         let conversation = try await services.cluster.client(for: user).conversation(call["id"])
-        let session = try await store.current(where: "conversation = \(conversation.id) AND agent = \(user.id)")
+        let session = try await store.current(.conversationOfAgent(conversation.id, agent: user.id))
         return CoBrowseOverview(
             method: conversation.ownerSegment(of: user.id) == nil ? nil : try await method(for: conversation),
             allowControl: try await store.settings(of: session?.deployment)?.allowControl ?? false,
@@ -140,7 +141,7 @@ struct AgentRoutes: Sendable {
                 "Co-browse needs a web chat, web messaging or a call, and a web deployment that has it turned on.")
         }
         for _ in 0..<Self.keyAttempts {
-            if let open = try await store.current(where: "conversation = \(conversation.id) AND is_open"),
+            if let open = try await store.current(.open(conversation: conversation.id)),
                 open.state != .ended
             {
                 return CoBrowseStatus(open, now: services.now)
@@ -210,7 +211,7 @@ struct AgentRoutes: Sendable {
     private func own(_ call: Call, _ user: Principal, checksConversation: Bool = true) async throws -> CoBrowseSession {
         guard
             let session = try await store.current(
-                where: "id = \(call["id"]) AND agent = \(user.id)", checksConversation: checksConversation)
+                .idOfAgent(call["id"], agent: user.id), checksConversation: checksConversation)
         else {
             throw Problem.notFound("co-browse session of yours with this id")
         }

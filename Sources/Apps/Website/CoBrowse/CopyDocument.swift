@@ -2,7 +2,8 @@ import AppCore
 import Hummingbird
 import WebChat
 
-/// The empty document in which the agent's browser draws the copy. Its policy runs no script, and loads only the site's files.
+/// The empty document in which the agent's browser draws the copy.
+/// Its policy runs no script, and loads only the site's files.
 enum CopyDocument {
     static func route(_ visitors: Visitors) -> Route {
         Route(
@@ -24,7 +25,8 @@ enum CopyDocument {
             .joined(separator: " ")
             var response = Response(200, Array("<!doctype html>".utf8), type: "text/html; charset=utf-8")
             response.headers[.contentSecurityPolicy] =
-                "sandbox allow-same-origin; default-src 'none'; form-action 'none'; style-src 'unsafe-inline' \(sources); "
+                "sandbox allow-same-origin; default-src 'none'; form-action 'none'; "
+                + "style-src 'unsafe-inline' \(sources); "
                 + "img-src data: \(sources); font-src data: \(sources)"
             response.headers[.named("Referrer-Policy")] = "no-referrer"
             return response

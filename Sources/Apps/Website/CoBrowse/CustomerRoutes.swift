@@ -74,7 +74,8 @@ struct CustomerRoutes: Sendable {
 
     var routes: [Route] {
         let sharing = Access(.widget(needsToken: true)) { call in try await authenticate(call.bearerToken, call) }
-        let (path, frameSchema) = ("/widget/cobrowse", CoBrowseFrame.schema)
+        let path = "/widget/cobrowse"
+        let frameSchema = CoBrowseFrame.schema
         return [
             Route(.get, "/widget/cobrowse-request", "Read the agent's request to co-browse", access: visitors.visitor) {
                 _, visitor in
@@ -88,7 +89,7 @@ struct CustomerRoutes: Sendable {
                 .post, "/widget/deployments/{id}/cobrowse-keys", "Start co-browsing with the agent's key",
                 access: visitors.site, handler: join),
             Route(.get, path, "Read the state of the sharing", access: sharing) { _, session in
-                try await view(store.current(where: "id = \(session.id)") ?? session)
+                try await view(store.current(.id(session.id)) ?? session)
             },
             Route(
                 .put, path + "/control", "Give the agent control, or take it back", access: sharing, handler: control),
@@ -124,7 +125,7 @@ struct CustomerRoutes: Sendable {
                 "The co-browse token is missing, or was not issued by this server.")
         }
         try requestsBySession.take(token.session, now: services.now)
-        guard let session = try await store.current(where: "id = \(token.session)", checksConversation: false) else {
+        guard let session = try await store.current(.id(token.session), checksConversation: false) else {
             throw Problem(410, "session-expired", "The session has expired", "The co-browse session was deleted.")
         }
         if session.state != .ended { _ = try await visitors.deployment(session.deployment ?? "", call) }
@@ -133,7 +134,7 @@ struct CustomerRoutes: Sendable {
 
     private func invitation(to visitor: Visitor) async throws -> CoBrowseSession? {
         guard let conversation = visitor.conversation else { return nil }
-        return try await store.current(where: "conversation = \(conversation) AND is_open AND key IS NULL")
+        return try await store.current(.openWithoutKey(conversation: conversation))
     }
 
     @Sendable private func answer(
@@ -163,7 +164,7 @@ struct CustomerRoutes: Sendable {
         let wrong = Problem(
             404, "wrong-key", "The code is not valid", "The code is wrong, has expired or was already used.")
         let digits = input.key.filter { !$0.isWhitespace && $0 != "-" }
-        guard let session = try await store.current(where: "key = \(digits)"),
+        guard let session = try await store.current(.key(digits)),
             [nil, session.division].contains(deployment.division)
         else { throw wrong }
         let ticket = try await start(session.id, call, client: input.clientId, refusal: wrong) {
@@ -180,7 +181,9 @@ struct CustomerRoutes: Sendable {
         try await store.change(id) { session, _ in
             if session.state == .active, session.clientID == client { return }
             guard session.state == .requested else { throw refusal }
-            (session.startedAt, session.activeAt, session.clientID) = (services.now, services.now, client)
+            session.startedAt = services.now
+            session.activeAt = services.now
+            session.clientID = client
             session.origin = call.request.headers[.origin]
             prepare(&session)
         }
@@ -198,7 +201,8 @@ struct CustomerRoutes: Sendable {
                 return try await Relay.dropCommands(of: session, in: transaction)
             }
             guard session.control != .readOnly else { throw Problem.conflict("The agent has not asked for control.") }
-            (session.control, session.firstControlAt) = (.granted, session.firstControlAt ?? services.now)
+            session.control = .granted
+            session.firstControlAt = session.firstControlAt ?? services.now
         }
         return try await view(session)
     }

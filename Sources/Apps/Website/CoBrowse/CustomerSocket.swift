@@ -12,7 +12,8 @@ struct CustomerSocket: Sendable {
     let routes: CustomerRoutes
 
     @Sendable func serve(_ call: Call, _ socket: WebSocket) async throws {
-        let (store, services) = (routes.store, call.services)
+        let store = routes.store
+        let services = call.services
         var messages = socket.messages.makeAsyncIterator()
         guard let hello = await messages.next() else { return }
         let session = try await routes.authenticate(hello["type"] == "hello" ? hello["token"]?.text : nil, call)

@@ -7,7 +7,8 @@ import JSONDocuments
 enum Relay {
     static let frameLimit = 4 << 20
     /// The most bytes since the last snapshot. Each frame counts at least `smallestFrame`, which limits their number.
-    private static let (heldLimit, smallestFrame) = (8 << 20, 2_000)
+    private static let heldLimit = 8 << 20
+    private static let smallestFrame = 2_000
     /// A read returns further frames only while it is smaller than this.
     private static let readLimit = 1 << 20
 
@@ -71,7 +72,10 @@ enum Relay {
     ) async throws {
         session.lastMessage += 1
         try await transaction.query(
-            "INSERT INTO cobrowse_messages VALUES (\(session.id), \(session.lastMessage), \(isCommand), \(try body.json().encodedText))"
+            """
+            INSERT INTO cobrowse_messages
+            VALUES (\(session.id), \(session.lastMessage), \(isCommand), \(try body.json().encodedText))
+            """
         )
     }
 }

@@ -6,6 +6,29 @@ import WebChat
 
 /// Reads and changes sessions, and ends those whose conversation has moved on.
 struct SessionStore: Sendable {
+    enum Selection {
+        case id(String)
+        case idOfAgent(String, agent: String)
+        case key(String)
+        case conversation(String)
+        case conversationOfAgent(String, agent: String)
+        case open(conversation: String)
+        /// The open session that was requested in the conversation itself, without a key.
+        case openWithoutKey(conversation: String)
+
+        fileprivate var condition: SQL {
+            switch self {
+            case .id(let id): "id = \(id)"
+            case .idOfAgent(let id, let agent): "id = \(id) AND agent = \(agent)"
+            case .key(let key): "key = \(key)"
+            case .conversation(let id): "conversation = \(id)"
+            case .conversationOfAgent(let id, let agent): "conversation = \(id) AND agent = \(agent)"
+            case .open(let id): "conversation = \(id) AND is_open"
+            case .openWithoutKey(let id): "conversation = \(id) AND is_open AND key IS NULL"
+            }
+        }
+    }
+
     private static let checkKind = "cobrowse.check"
     /// Requests and the customer's socket notice a transfer at once. This covers sessions that have neither.
     private static let checkInterval: TimeInterval = 10
@@ -21,15 +44,18 @@ struct SessionStore: Sendable {
     static func topic(_ id: String) -> String { "cobrowse/\(id)" }
 
     /// Returns the newest 100, newest first.
-    static func sessions(where condition: SQL, in database: some SQLExecutor) async throws -> [CoBrowseSession] {
+    static func sessions(_ selection: Selection, in database: some SQLExecutor) async throws -> [CoBrowseSession] {
         try await database.query(
-            "SELECT state FROM cobrowse_sessions WHERE \(sql: condition) ORDER BY is_open DESC, began DESC LIMIT 100"
-        ).map { try $0.json("state") }
+            """
+            SELECT state FROM cobrowse_sessions WHERE \(sql: selection.condition)
+            ORDER BY is_open DESC, began DESC LIMIT 100
+            """
+        ).map { try $0.decode("state") }
     }
 
     var checkJob: JobKind {
         JobKind(Self.checkKind, .atLeastOnce(attempts: 50)) { job in
-            guard let session = try await current(where: "id = \(job.key)"), session.state != .ended else {
+            guard let session = try await current(.id(job.key)), session.state != .ended else {
                 return .done
             }
             return .again(at: min(session.deadline ?? .distantFuture, services.now + Self.checkInterval))
@@ -38,8 +64,8 @@ struct SessionStore: Sendable {
 
     /// Returns the newest matching session, after ending it if it must not go on.
     /// - Parameter checksConversation: false spares the cluster, for a request that shows the agent nothing.
-    func current(where condition: SQL, checksConversation: Bool = true) async throws -> CoBrowseSession? {
-        guard let session = try await Self.sessions(where: condition, in: services.database).first else { return nil }
+    func current(_ selection: Selection, checksConversation: Bool = true) async throws -> CoBrowseSession? {
+        guard let session = try await Self.sessions(selection, in: services.database).first else { return nil }
         guard session.state != .ended else { return session }
         let reason = checksConversation ? try await reasonToEnd(session) : nil
         guard reason != nil || session.deadline.map({ $0 <= services.now }) == true else { return session }
@@ -73,7 +99,7 @@ struct SessionStore: Sendable {
                 let row = try await transaction.query("SELECT state FROM cobrowse_sessions WHERE id = \(id) FOR UPDATE")
                     .first
             else { throw Problem.notFound("such co-browse session") }
-            let old: CoBrowseSession = try row.json("state")
+            let old: CoBrowseSession = try row.decode("state")
             var new = old
             new.endIfDue(now: services.now)
             try await body(&new, transaction)
@@ -122,9 +148,10 @@ struct SessionStore: Sendable {
         try await transaction.query(
             """
             INSERT INTO cobrowse_sessions VALUES (
-                \(session.id), \(session.conversation), \(session.agent), \(session.division), \(session.mediaType), \(key),
-                \(state), \(session.state != .ended), \(session.requestedAt), \(session.requestedAt), \(session.startedAt),
-                \(session.endedAt), \(session.endReason?.rawValue ?? ""), \(session.firstControlAt != nil))
+                \(session.id), \(session.conversation), \(session.agent), \(session.division), \(session.mediaType),
+                \(key), \(state), \(session.state != .ended), \(session.requestedAt), \(session.requestedAt),
+                \(session.startedAt), \(session.endedAt), \(session.endReason?.rawValue ?? ""),
+                \(session.firstControlAt != nil))
             ON CONFLICT (id) DO UPDATE SET key = excluded.key, state = excluded.state, is_open = excluded.is_open,
                 started = excluded.started, ended = excluded.ended, reason = excluded.reason,
                 used_control = excluded.used_control

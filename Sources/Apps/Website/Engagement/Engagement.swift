@@ -80,7 +80,7 @@ package enum Engagement: ReferralSource {
         registry.add(catalogue.outcomes)
         registry.add(catalogue.maps)
         registry.routes += TrackingRoutes(catalogue: catalogue, intake: intake).routes
-        registry.routes += VisitRoutes(catalogue: catalogue).routes + training.routes
+        registry.routes += VisitRoutes(catalogue: catalogue).routes + ModelRoutes(training: training).routes
         registry.routes += [VisitImport(catalogue: catalogue).route, OfferFunnel(catalogue: catalogue).route]
         registry.jobs += [JourneyWriter(services).job, records.identifyJob, records.eraseJob, training.job]
         registry.jobs += [VisitorData(services: services).expiryJob, Leads(catalogue: catalogue).job]

@@ -57,7 +57,8 @@ enum EngagementReports {
                 if: "NOT is_imported AND number > 1"),
             Metric(
                 "pageViews", "Page views", "Of these visits.",
-                Measure("sum_page_views", at: "began", if: "NOT is_imported").summing("page_views::float8", as: .count)),
+                Measure("sum_page_views", at: "began", if: "NOT is_imported")
+                    .summing("page_views::float8", as: .count)),
             achieved,
             Metric("outcomeRate", "Outcome rate", "The share of visits with an outcome.", achieved, per: visits),
             Metric(

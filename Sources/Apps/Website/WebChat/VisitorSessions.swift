@@ -5,7 +5,7 @@ import MessageStore
 import TandemSDK
 
 /// A visitor's session: one chat, or one messaging thread with its conversations.
-struct VisitorSession: Sendable {
+struct VisitorSession: Decodable, Sendable {
     let id: String
     let deployment: String
     /// The deployment's mode when the session began.
@@ -40,19 +40,22 @@ struct VisitorSessions: Sendable {
 
     /// Returns the new session's id.
     func create(deployment: String, mode: WebDeployment.Mode, details: VisitorDetails) async throws -> String {
-        let (id, now) = (Signer.randomID(), services.now)
+        let id = Signer.randomID()
+        let now = services.now
         try await services.database.transaction { transaction in
             try await transaction.query(
                 """
                 INSERT INTO web_sessions (id, deployment, mode, visitor, seen_at, expires_at)
-                VALUES (\(id), \(deployment), \(mode.rawValue), \(try details.json().encodedText), \(now), \(now + Self.viewWindow))
+                VALUES (\(id), \(deployment), \(mode.rawValue), \(try details.json().encodedText), \(now),
+                    \(now + Self.viewWindow))
                 """)
             try await services.jobs.schedule(Self.expiryKind, key: id, at: now + Self.viewWindow, in: transaction)
         }
         return id
     }
 
-    /// Returns nil if the session has expired. A session with an open conversation never expires, so that no reply is lost.
+    /// Returns nil if the session has expired.
+    /// A session with an open conversation never expires, so that no reply is lost.
     func find(_ id: String) async throws -> VisitorSession? {
         guard let session = try await load(id) else { return nil }
         guard session.expiresAt <= services.now else { return session }
@@ -72,7 +75,10 @@ struct VisitorSessions: Sendable {
         try await services.database.transaction { transaction in
             try await referral?.didOpen(conversation, transaction)
             try await transaction.query(
-                "INSERT INTO web_conversations (session, conversation) VALUES (\(session.id), \(conversation)) ON CONFLICT DO NOTHING"
+                """
+                INSERT INTO web_conversations (session, conversation) VALUES (\(session.id), \(conversation))
+                ON CONFLICT DO NOTHING
+                """
             )
             guard session.mode == .chat else { return }
             try await services.jobs.schedule(ChatTimeoutJob.name, key: session.id, at: services.now, in: transaction)
@@ -110,16 +116,10 @@ struct VisitorSessions: Sendable {
     private func load(_ id: String) async throws -> VisitorSession? {
         let rows = try await services.database.query(
             """
-            SELECT *, to_json(ARRAY(SELECT conversation FROM web_conversations WHERE session = \(id) ORDER BY id)) AS conversations
+            SELECT *, visitor AS details, to_json(ARRAY(
+                SELECT conversation FROM web_conversations WHERE session = \(id) ORDER BY id)) AS conversations
             FROM web_sessions WHERE id = \(id)
             """)
-        return try rows.first.map { row in
-            VisitorSession(
-                id: id, deployment: try row.get("deployment"),
-                mode: WebDeployment.Mode(rawValue: try row.get("mode")) ?? .chat,
-                details: try row.json("visitor"), conversations: try row.json("conversations"),
-                seenAt: try row.get("seen_at"),
-                heldAt: try row.optional("held_at"), expiresAt: try row.get("expires_at"))
-        }
+        return try rows.first?.decode(VisitorSession.self)
     }
 }

@@ -8,7 +8,8 @@ import TandemSDK
 /// A visitor's conversations in the cluster.
 struct VisitorThread: Sendable {
     /// The most messages, and conversations, that one read returns: the newest ones.
-    private static let (messageLimit, conversationLimit) = (1_000, 20)
+    private static let messageLimit = 1_000
+    private static let conversationLimit = 20
 
     let cluster: TandemClient
     let hours: OpeningHours
@@ -31,7 +32,8 @@ struct VisitorThread: Sendable {
     }
 
     func send(_ message: NewWidgetMessage, from visitor: Visitor) async throws -> MessageID {
-        let (session, files) = (visitor.session, Attachments(services))
+        let session = visitor.session
+        let files = Attachments(services)
         let attachments = try await files.attachments(message.files, of: session.fileOwner)
         let offering = try message.choice.map { try MessageID($0.message, in: session) }
         let ended = Problem(
@@ -128,9 +130,11 @@ struct VisitorThread: Sendable {
         try await unlessConflict { try await cluster.endConversation(id) }
     }
 
-    /// Creates the conversation, or reopens it within the queue's threading window. The session's id makes this repeatable.
+    /// Creates the conversation, or reopens it within the queue's threading window.
+    /// The session's id makes this repeatable.
     private func open(_ visitor: Visitor, with message: NewWidgetMessage) async throws -> String {
-        let (session, deployment) = (visitor.session, visitor.deployment)
+        let session = visitor.session
+        let deployment = visitor.deployment
         try await requireOpen(deployment, for: session.mode)
         let referral = try await visitor.referral(services)
         let program = try await flows.usableProgram(
@@ -182,7 +186,9 @@ struct VisitorThread: Sendable {
     }
 
     private static func request(for visitor: Visitor, _ referral: Referral?) -> NewConversation {
-        let (session, details, topic) = (visitor.session, visitor.session.details, topic(of: visitor))
+        let session = visitor.session
+        let details = visitor.session.details
+        let topic = topic(of: visitor)
         var request = NewConversation(
             mediaType: session.mode.mediaType, queue: topic.queue, serviceLine: topic.serviceLine)
         request.skills = topic.skills?.map {

@@ -10,7 +10,8 @@ struct WebChatData: PersonalData {
         "SELECT DISTINCT conversation FROM web_conversations WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit)"
     }
 
-    /// One erased conversation ends the whole session, because the visitor's details belong to all of its conversations.
+    /// One erased conversation ends the whole session, because the visitor's details belong to all of its
+    /// conversations.
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
         let sessions = try await sessions(of: conversations, in: transaction)
         try await Attachments(services).deleteUnused(owners: sessions.map(VisitorSession.fileOwner), in: transaction)

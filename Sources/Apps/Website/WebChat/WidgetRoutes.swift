@@ -19,7 +19,8 @@ struct WidgetRoutes: Sendable {
     }
 
     var routes: [Route] {
-        let (site, visitor) = (visitors.site, visitors.visitor)
+        let site = visitors.site
+        let visitor = visitors.visitor
         let after = Schema.Field.optional("after", .text(1...100), "The id of the last message that the widget has.")
         return [
             Route(.get, "/widget/deployments/{id}", "Read the widget's settings", access: site) { _, deployment in

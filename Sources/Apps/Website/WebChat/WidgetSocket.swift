@@ -19,7 +19,8 @@ struct WidgetSocket: Sendable {
         var messages = socket.messages.makeAsyncIterator()
         guard let hello = await messages.next() else { return }
         let visitor = try await visitors.authenticate(hello["type"] == "hello" ? hello["token"]?.text : nil, call)
-        let (session, current) = (visitor.session, Current())
+        let session = visitor.session
+        let current = Current()
         let subscription = services.hub.subscribe(to: session.topic) { update in
             // After a reset the session may have a conversation that this socket missed; reconnecting finds it.
             guard case .signal(let signal) = update, let conversation = signal.details["id"] else {

@@ -164,9 +164,8 @@ package struct ActionMap: SitePart {
 
     package func problems(checkedWith services: Services) async throws -> [FieldProblem] {
         var checks = try await siteChecks(services)
-        let (segments, outcomes) = (
-            ConfigurationStore<VisitorSegment>(services), ConfigurationStore<SiteOutcome>(services)
-        )
+        let segments = ConfigurationStore<VisitorSegment>(services)
+        let outcomes = ConfigurationStore<SiteOutcome>(services)
         for (index, id) in trigger.segments.enumerated() {
             let isOwn = try await segments.document(id)?.site == site
             checks.expect(isOwn, "/trigger/segments/\(index)", "names no segment of this site")

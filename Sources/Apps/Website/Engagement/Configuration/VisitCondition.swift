@@ -35,7 +35,8 @@ package struct VisitCondition: APIModel {
 extension [VisitCondition] {
     func hold(for values: [String: String]) -> Bool { allSatisfy { $0.holds(for: values) } }
 
-    /// - Parameter known: the possible fields; one that ends in a dot stands for all that begin with it. Nil allows any.
+    /// - Parameter known: the possible fields; one that ends in a dot stands for all that begin with it. Nil allows
+    ///   any.
     func problems(at pointer: String, known: [String]? = nil) -> [FieldProblem] {
         enumerated().compactMap { index, condition in
             if let known,

@@ -7,8 +7,16 @@ import JSONDocuments
 
 /// Sends each action map's lead to the CRM once for each email address.
 struct Leads: Sendable {
-    private enum State: String {
+    private enum State: String, Decodable {
         case pending, sending, sent, failed, unknown
+    }
+
+    private struct Lead: Decodable {
+        let id: Int
+        let actionMap: String
+        let visitor: String
+        let visit: String
+        let state: State
     }
 
     private static let jobName = "engagement.lead"
@@ -26,7 +34,8 @@ struct Leads: Sendable {
         for row in try await transaction.query(
             """
             INSERT INTO web_leads (action_map, email, visitor, visit, state)
-            VALUES (\(map), \(email), \(visitor.id), \(visit), \(State.pending.rawValue)) ON CONFLICT DO NOTHING RETURNING id::text
+            VALUES (\(map), \(email), \(visitor.id), \(visit), \(State.pending.rawValue)) ON CONFLICT DO NOTHING
+            RETURNING id::text
             """)
         {
             try await services.jobs.schedule(jobName, key: row.get("id"), at: services.now, in: transaction)
@@ -36,14 +45,15 @@ struct Leads: Sendable {
     var job: JobKind {
         JobKind(Self.jobName, .atLeastOnce(attempts: 2 * Self.attemptLimit), ownSlots: 4, timeLimit: 90) { job in
             guard let id = Int(job.key),
-                let lead = try await services.database.query("SELECT * FROM web_leads WHERE id = \(id)").first,
-                let state = State(rawValue: try lead.get("state")), [.pending, .sending].contains(state),
-                let map = try await catalogue.maps.document(lead.get("action_map"))
+                let lead = try await services.database.query("SELECT * FROM web_leads WHERE id = \(id)")
+                    .decodeReadable(Lead.self, services).first,
+                [.pending, .sending].contains(lead.state), let map = try await catalogue.maps.document(lead.actionMap)
             else { return .done }
-            let (runner, action) = (DataActionRunner(services), map.dataAction ?? "")
+            let runner = DataActionRunner(services)
+            let action = map.dataAction ?? ""
             let contract = try await runner.contract(of: action, from: map.division)
             let isRepeatable = contract?.isSafeToRepeat ?? false
-            guard state == .pending || isRepeatable else {
+            guard lead.state == .pending || isRepeatable else {
                 try await finish(lead, as: .unknown, of: map, because: "The call was interrupted.")
                 return .done
             }
@@ -63,10 +73,10 @@ struct Leads: Sendable {
         }
     }
 
-    private func inputs(of map: ActionMap, for lead: Row) async throws -> JSONValue {
-        let visitor = try await TrackedVisitor.find(lead.get("visitor"), in: services.database)
+    private func inputs(of map: ActionMap, for lead: Lead) async throws -> JSONValue {
+        let visitor = try await TrackedVisitor.find(lead.visitor, in: services.database)
         let visit = try await services.database.query(
-            "SELECT state FROM web_visits WHERE id = \(try lead.get("visit", as: String.self)) AND state IS NOT NULL"
+            "SELECT state FROM web_visits WHERE id = \(lead.visit) AND state IS NOT NULL"
         ).first.map(VisitBatch.visit)
         return .object(
             map.inputs.compactMap { input in
@@ -89,19 +99,23 @@ struct Leads: Sendable {
             "UPDATE web_leads SET state = \(state.rawValue) WHERE id = \(id)")
     }
 
-    private func finish(_ lead: Row, as state: State, of map: ActionMap, because reason: String?) async throws {
-        let (id, visit): (String, String) = (try lead.get("action_map"), try lead.get("visit"))
+    private func finish(_ lead: Lead, as state: State, of map: ActionMap, because reason: String?) async throws {
+        let alertKey = "leads/\(lead.actionMap)"
         try await services.database.transaction { transaction in
-            try await set(state, of: lead.get("id"), in: transaction)
+            try await set(state, of: lead.id, in: transaction)
             guard let reason else {
                 try await transaction.query(
-                    "UPDATE web_offers SET is_engaged = true WHERE visit = \(visit) AND action_map = \(id)")
-                return try await AlertInbox(services).resolve("leads/\(id)", in: transaction)
+                    """
+                    UPDATE web_offers SET is_engaged = true
+                    WHERE visit = \(lead.visit) AND action_map = \(lead.actionMap)
+                    """
+                )
+                return try await AlertInbox(services).resolve(alertKey, in: transaction)
             }
             try await AlertInbox(services).raise(
                 Alert(
-                    key: "leads/\(id)", severity: .warning, title: "A lead of \(map.name) may be missing from the CRM",
-                    detail: reason, link: "/engagement/visits/\(visit)",
+                    key: alertKey, severity: .warning, title: "A lead of \(map.name) may be missing from the CRM",
+                    detail: reason, link: "/engagement/visits/\(lead.visit)",
                     audience: .permission(.manageEngagement, division: map.division)), in: transaction)
         }
     }

@@ -58,7 +58,10 @@ struct OfferChooser: Sendable {
                 }
                 offer.visit = try VisitToken(visit: visit.id, actionMap: id).signed(services)
                 // Never the customer's record: anyone can submit another person's address.
-                if site.settings.prefill { (offer.name, offer.email) = (visitor.name, visitor.email) }
+                if site.settings.prefill {
+                    offer.name = visitor.name
+                    offer.email = visitor.email
+                }
                 return offer
             } catch {
                 services.failures.report("an offer was skipped", error, ["actionMap": "\(id)"])
@@ -103,8 +106,8 @@ extension ActionMap {
     static func fields(ofCustomer email: String, _ services: Services) async throws -> [String: String] {
         let customer = try await VisitorRecords(services).customer(withEmail: email).found
         var fields: [String: String] = [:]
-        for member in customer?["attributes"]?.members ?? [] { fields["customer.\(member.name)"] = member.value.text }
-        fields["customer.segment"] = customer?["segment"]?.text
+        for (name, value) in customer?.attributes ?? [:] { fields["customer.\(name)"] = value }
+        fields["customer.segment"] = customer?.segment
         return fields
     }
 

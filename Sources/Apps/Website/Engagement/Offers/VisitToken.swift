@@ -63,7 +63,7 @@ struct VisitToken: Codable, Sendable {
             WHERE visit = \(visit) AND action_map = \(actionMap)
             """)
         guard let email else { return }
-        var visitor = try TrackedVisitor(row)
+        var visitor = try row.decode(TrackedVisitor.self)
         try await visitor.identify(email, name: name, services, in: transaction)
         for (map, offer) in state.offers where offer.action == .lead && !offer.isControl {
             try await Leads.add(map, of: visitor, visit: visit, services, in: transaction)

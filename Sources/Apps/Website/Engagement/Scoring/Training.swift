@@ -28,10 +28,19 @@ struct OutcomeModelReport: APIModel {
 
 /// Learns each outcome's model from the site's ended visits.
 struct Training: Sendable {
+    private struct EndedVisit: Decodable {
+        let number: Int
+        let reached: Bool
+        let attributes: [String: String]
+        let events: [VisitEvent]
+    }
+
     static let jobName = "engagement.train"
     private static let interval: TimeInterval = 6 * 3_600
     /// The newest visits and the first events of each that are read.
-    private static let (visitLimit, momentLimit, visitsPerQuery) = (20_000, 30, 100)
+    private static let visitLimit = 20_000
+    private static let momentLimit = 30
+    private static let visitsPerQuery = 100
     /// Of each visit. A later outcome is known only if it was defined at the time.
     private static let eventLimit = 200
     /// Of visits that reach the outcome, and of those that do not.
@@ -44,23 +53,15 @@ struct Training: Sendable {
 
     private var services: Services { catalogue.services }
 
-    var routes: [Route] {
-        let path = "/site-outcomes/{id}/model"
-        return [
-            Route(.get, path, "Read how an outcome's score was learned", access: .permission(.readEngagement)) {
-                call, user in
-                _ = try await catalogue.outcomes.document(call["id"], for: user)
-                let row = try await services.database.query(
-                    "SELECT model FROM outcome_models WHERE outcome = \(call["id"])"
-                ).first
-                return try row?.json("model", as: TrainedModel.self).report
-                    ?? OutcomeModelReport(problem: "It has not been trained yet.")
-            },
-            Route(.post, path, "Learn the outcome's score now", access: .permission(.manageEngagement)) { call, user in
-                let (id, outcome) = (call["id"], try await catalogue.outcomes.document(call["id"], for: user))
-                return try await running.value(for: id) { try await train(id, outcome) }
-            },
-        ]
+    /// Returns the report of an outcome's last training.
+    func report(on id: String) async throws -> OutcomeModelReport? {
+        try await services.database.query("SELECT model FROM outcome_models WHERE outcome = \(id)")
+            .first?.decode("model", as: TrainedModel.self).report
+    }
+
+    /// Concurrent requests for one outcome share a training.
+    func trainNow(_ id: String, _ outcome: SiteOutcome) async throws -> OutcomeModelReport {
+        try await running.value(for: id) { try await train(id, outcome) }
     }
 
     var job: JobKind {
@@ -82,7 +83,8 @@ struct Training: Sendable {
             guard try await catalogue.outcomes.document(id, in: transaction)?.json() == outcome.json() else { return }
             try await transaction.query(
                 """
-                INSERT INTO outcome_models VALUES (\(id), \(String(decoding: try TandemJSON.encode(trained), as: UTF8.self)))
+                INSERT INTO outcome_models
+                VALUES (\(id), \(String(decoding: try TandemJSON.encode(trained), as: UTF8.self)))
                 ON CONFLICT (outcome) DO UPDATE SET model = excluded.model
                 WHERE (outcome_models.model->'report'->>'trainedAt')::timestamptz <= \(began + 0.001)
                 """)
@@ -120,24 +122,25 @@ struct Training: Sendable {
         for start in stride(from: 0, to: ids.count, by: Self.visitsPerQuery) {
             let rows = try await services.database.query(
                 """
-                SELECT number, \(id) = ANY(outcomes) AS reached, state::json->'attributes' AS attributes, to_json(ARRAY(
+                SELECT id, number, \(id) = ANY(outcomes) AS reached,
+                    state::json->'attributes' AS attributes, to_json(ARRAY(
                     SELECT json_build_object('type', type, 'attributes', attributes) FROM web_events
                     WHERE visit = web_visits.id ORDER BY id LIMIT \(Self.eventLimit))) AS events
-                FROM web_visits WHERE id = ANY(\(Array(ids[start...].prefix(Self.visitsPerQuery)))) AND state IS NOT NULL
+                FROM web_visits WHERE id = ANY(\(Array(ids[start...].prefix(Self.visitsPerQuery))))
+                    AND state IS NOT NULL
                 ORDER BY md5(id)
                 """)
             examples += try await NIOThreadPool.singleton.runIfActive {
-                try rows.compactMap { try Self.example($0, outcome) }
+                try rows.decodeReadable(EndedVisit.self, services).compactMap { Self.example($0, outcome) }
             }
         }
         return examples
     }
 
-    private static func example(_ row: Row, _ outcome: SiteOutcome) throws -> OutcomeModel.Example? {
-        var signs = VisitSigns(try row.json("attributes"), isReturning: try row.get("number", as: Int.self) > 1)
-        let stored = try row.json("events", as: [VisitEvent].self)
-        let events = stored.filter(\.isBehaviour)
-        let isReachedLater = try stored.count == eventLimit && row.get("reached")
+    private static func example(_ visit: EndedVisit, _ outcome: SiteOutcome) -> OutcomeModel.Example? {
+        var signs = VisitSigns(visit.attributes, isReturning: visit.number > 1)
+        let events = visit.events.filter(\.isBehaviour)
+        let isReachedLater = visit.events.count == eventLimit && visit.reached
         let before = events.prefix { !outcome.isReached(by: $0) }
         let moments = before.prefix(momentLimit).map { event in
             signs.add(event)

@@ -22,7 +22,9 @@ package struct VisitSigns: Codable, Sendable {
     package mutating func add(_ event: VisitEvent) {
         var signs = ["event:\(event.type)"]
         switch event.standard {
-        case .pageView: (signs, pageViews) = (["page:\(event.attributes["path"] ?? "")"], pageViews + 1)
+        case .pageView:
+            signs = ["page:\(event.attributes["path"] ?? "")"]
+            pageViews += 1
         case .search: signs.append("search:\(event.attributes["query"]?.lowercased() ?? "")")
         case .formSubmit: signs.append("form:\(event.attributes["form"] ?? "")")
         default: break
@@ -32,7 +34,8 @@ package struct VisitSigns: Codable, Sendable {
     }
 
     static func describe(_ sign: String) -> String {
-        let (kind, value) = (sign.prefix { $0 != ":" }, String(sign.drop { $0 != ":" }.dropFirst()))
+        let kind = sign.prefix { $0 != ":" }
+        let value = String(sign.drop { $0 != ":" }.dropFirst())
         switch kind {
         case "device": return "Uses a \(value) device"
         case "referrer": return "Came from \(value)"

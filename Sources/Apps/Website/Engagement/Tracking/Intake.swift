@@ -24,7 +24,9 @@ final class Intake: Sendable {
 
     private typealias Waiting = (request: Request, continuation: CheckedContinuation<Receipt, any Error>)
 
-    private static let (waitingLimit, batchLimit, rememberedRequests) = (4_000, 500, 4)
+    private static let waitingLimit = 4_000
+    private static let batchLimit = 500
+    private static let rememberedRequests = 4
     /// Requests collect for this long after each transaction.
     private static let interval = Duration.milliseconds(100)
 
@@ -101,10 +103,12 @@ final class Intake: Sendable {
         {
             visits[try row.get("wanted")] = try VisitBatch.visit(in: row)
         }
-        var (batch, receipts) = (VisitBatch(), [Receipt]())
+        var batch = VisitBatch()
+        var receipts = [Receipt]()
         for request in requests {
             guard var visitor = visitors[request.key] else { throw Problem.unavailable("A visitor was not stored.") }
-            let (site, latest) = (request.site, visits[visitor.id])
+            let site = request.site
+            let latest = visits[visitor.id]
             if let latest, latest.requests.contains(request.id) {
                 receipts.append(Receipt(visit: latest, visitor: visitor, shown: latest.shownByRequest[request.id]))
                 continue
@@ -159,6 +163,7 @@ final class Intake: Sendable {
             FROM json_populate_recordset(NULL::web_visitors, \(JSONValue.list(rows).encodedText)) ORDER BY key
             ON CONFLICT (key) DO UPDATE SET expires_at = excluded.expires_at RETURNING *
             """)
-        return Dictionary(uniqueKeysWithValues: try found.map { (try $0.get("key"), try TrackedVisitor($0)) })
+        return Dictionary(
+            uniqueKeysWithValues: try found.map { (try $0.get("key"), try $0.decode(TrackedVisitor.self)) })
     }
 }

@@ -6,8 +6,19 @@ import TandemSDK
 
 /// Copies stored events to their visitors' journeys in the cluster.
 ///
-/// The cluster recognises a repeated line by the batch's key and the line's number, so an erased event leaves a blank line.
+/// The cluster recognises a repeated line by the batch's key and the line's number, so an erased event leaves a blank
+/// line.
 struct JourneyWriter: Sendable {
+    private struct StoredEvent: Decodable {
+        let time: Date
+        let type: String
+        let attributes: [String: String]
+        let visitor: String
+        let record: String?
+        let division: String
+        let site: String
+    }
+
     static let jobName = "engagement.journeys"
     private static let batchesPerRound = 20
 
@@ -41,33 +52,34 @@ struct JourneyWriter: Sendable {
     private func write(_ batch: Int, key: String) async throws {
         let rows = try await services.database.query(
             """
-            SELECT event.time, event.type, event.attributes, visitor.id, visitor.record, visitor.division, visitor.site
+            SELECT event.time, event.type, event.attributes, visitor.id AS visitor,
+                visitor.record, visitor.division, visitor.site
             FROM web_outbox, unnest(events) WITH ORDINALITY AS listed(id, line)
-                LEFT JOIN web_events AS event ON event.id = listed.id LEFT JOIN web_visits AS visit ON visit.id = event.visit
+                LEFT JOIN web_events AS event ON event.id = listed.id
+                LEFT JOIN web_visits AS visit ON visit.id = event.visit
                 LEFT JOIN web_visitors AS visitor ON visitor.id = visit.visitor
             WHERE web_outbox.id = \(batch) ORDER BY line
             """)
+        let events: [StoredEvent?] = try rows.map { row in
+            guard try row.optional("visitor", as: String.self) != nil else { return nil }
+            return services.decodeOrReport("an event of web_outbox \(batch)") { try row.decode(StoredEvent.self) }
+        }
         var missing: [String: String] = [:]
-        for row in rows where try row.optional("record", as: String.self) == nil {
-            if let id: String = try row.optional("id"), try await !isFull(row.get("site")) {
-                missing[id] = try row.get("division")
-            }
+        for case let event? in events where event.record == nil {
+            if try await !isFull(event.site) { missing[event.visitor] = event.division }
         }
         let created = try await records.create(for: missing)
-        let lines: [[UInt8]] = try rows.map { row in
-            guard let visitor: String = try row.optional("id"),
-                let record = try row.optional("record") ?? created[visitor]
-            else { return [] }
-            var event = VisitEvent(try row.get("type"), try row.json("attributes")).inJourney
-            event.attributes["site"] = try row.get("site")
+        let lines: [JSONValue?] = events.map { stored in
+            guard let stored, let record = stored.record ?? created[stored.visitor] else { return .none }
+            var event = VisitEvent(stored.type, stored.attributes).inJourney
+            event.attributes["site"] = stored.site
             let line: JSONValue = [
-                "customer": .text(record), "type": .text(event.type),
-                "time": .text(try row.get("time", as: Date.self).sqlText),
+                "customer": .text(record), "type": .text(event.type), "time": .text(stored.time.sqlText),
                 "attributes": .object(event.attributes.sorted(by: <).map { .init($0, .text($1)) }),
             ]
-            return line.encoded
+            return line
         }
-        if lines.contains(where: { !$0.isEmpty }) { try await send(Array(lines.joined(separator: [10])), key: key) }
+        if lines.contains(where: { $0 != .none }) { try await send(lines, key: key) }
         try await services.database.query("DELETE FROM web_outbox WHERE id = \(batch)")
     }
 
@@ -79,22 +91,15 @@ struct JourneyWriter: Sendable {
         }
     }
 
-    private func send(_ lines: [UInt8], key: String) async throws {
-        let type = "application/x-ndjson"
-        let response = try await records.cluster.send(
-            "POST", TandemClient.basePath + "/journey-events/batch", body: lines,
-            headers: [("Idempotency-Key", key), ("Content-Type", type), ("Accept", type)])
-        guard ![400, 413, 422].contains(response.status) else {
-            return services.failures.report(
-                "the cluster refused a batch of tracked events for good", TandemError(response))
-        }
-        guard response.status == 200 else { throw TandemError(response) }
-        // A line is refused for good if its customer is erased, or its type is kept for a shorter time.
-        for line in response.body.split(separator: 10) {
-            let result = try JSONParser.parse(Array(line))
-            if let status = result["status"]?.integer, status >= 500 || status == 429 {
-                throw Problem.unavailable(result["detail"]?.text ?? "The cluster did not take an event.")
+    private func send(_ lines: [JSONValue?], key: String) async throws {
+        do {
+            let results = try await records.cluster.addJourneyEvents(documents: lines, key: key)
+            // A line is refused for good if its customer is erased, or its type is kept for a shorter time.
+            if let failed = results.first(where: { $0.status >= 500 || $0.status == 429 }) {
+                throw Problem.unavailable(failed.detail ?? "The cluster did not take an event.")
             }
+        } catch let error as TandemError where [400, 413, 422].contains(error.status) {
+            services.failures.report("the cluster refused a batch of tracked events for good", error)
         }
     }
 }

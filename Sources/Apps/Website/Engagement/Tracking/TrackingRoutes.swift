@@ -86,7 +86,8 @@ final class TrackingRoutes: Sendable {
             try origins.require(call, among: site.settings.allowedOrigins, of: "the tracked site '\(site.id)'")
             return site
         }
-        let (path, schema) = ("/widget/sites/{id}", TrackedEvents.schema)
+        let path = "/widget/sites/{id}"
+        let schema = TrackedEvents.schema
         return [
             Route(.get, path, "Read the tracking script's settings", access: access) { _, site in
                 let settings = site.settings
@@ -120,7 +121,9 @@ final class TrackingRoutes: Sendable {
             throw Problem(
                 403, "consent-required", "Consent is required", "This site tracks only after the visitor's consent.")
         }
-        let (key, now, siteLimiter) = (Self.key(input.visitor, site), call.services.now, limiter(of: site))
+        let key = Self.key(input.visitor, site)
+        let now = call.services.now
+        let siteLimiter = limiter(of: site)
         if recentVisitors.value(for: key, now: now) == nil {
             try newVisitorsByAddress.take("\(site.id) \(call.client)", now: now)
         }

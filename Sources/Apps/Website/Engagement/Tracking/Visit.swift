@@ -1,7 +1,8 @@
 import Cryptography
 import Foundation
 
-/// The state of one visit: its segments, scores and offers. It also carries what lasts from the visitor's earlier visits.
+/// The state of one visit: its segments, scores and offers.
+/// It also carries what lasts from the visitor's earlier visits.
 package struct Visit: Codable, Sendable {
     package struct Score: Codable, Sendable {
         package var value: Double
@@ -74,8 +75,10 @@ package struct Visit: Codable, Sendable {
     /// The values that conditions can test.
     var fields: [String: String] {
         var fields = attributes
-        (fields["page"], fields["pageViews"]) = (page, "\(signs.pageViews)")
-        (fields["visitNumber"], fields["outcomeValue"]) = ("\(number)", "\(earlierValue + value)")
+        fields["page"] = page
+        fields["pageViews"] = "\(signs.pageViews)"
+        fields["visitNumber"] = "\(number)"
+        fields["outcomeValue"] = "\(earlierValue + value)"
         return fields
     }
 
@@ -86,7 +89,8 @@ package struct Visit: Codable, Sendable {
     /// Returns the events to store: none if the event is refused, and more if it reaches outcomes.
     /// - Parameter visitor: decides the control groups.
     package mutating func apply(_ event: VisitEvent, _ rules: SiteRules, visitor: String, now: Date) -> [VisitEvent] {
-        (updated, events) = (max(updated, now), events + 1)
+        updated = max(updated, now)
+        events = events + 1
         guard event.isBehaviour else { return respond(event, now: now) ? [event] : [] }
         signs.add(event)
         if event.standard == .pageView { view(event) }
@@ -163,7 +167,9 @@ package struct Visit: Codable, Sendable {
         }
         switch event.standard {
         case .offerShown where offer.isDue:
-            (offer.isDue, offer.timesShown, lastShown[id]) = (false, offer.timesShown + 1, now)
+            offer.isDue = false
+            offer.timesShown = offer.timesShown + 1
+            lastShown[id] = now
         case .offerAccepted where offer.timesShown > 0 && !offer.isAccepted:
             offer.isAccepted = true
             offer.isDue = false

@@ -69,13 +69,15 @@ struct VisitBatch {
         try await transaction.query(
             """
             WITH visits AS (
-                INSERT INTO web_visits SELECT * FROM json_populate_recordset(NULL::web_visits, \(JSONValue.list(rows).encodedText))
+                INSERT INTO web_visits SELECT *
+                FROM json_populate_recordset(NULL::web_visits, \(JSONValue.list(rows).encodedText))
                 ON CONFLICT (id) DO UPDATE SET state = excluded.state, page_views = excluded.page_views,
                     segments = excluded.segments, outcomes = excluded.outcomes, value = excluded.value,
                     updated = excluded.updated, expires_at = excluded.expires_at
             ), offers AS (
                 INSERT INTO web_offers
-                SELECT * FROM json_populate_recordset(NULL::web_offers, \(JSONValue.list(Array(offers.values)).encodedText))
+                SELECT * FROM json_populate_recordset(NULL::web_offers,
+                    \(JSONValue.list(Array(offers.values)).encodedText))
                 ON CONFLICT (visit, action_map) DO UPDATE SET is_offered = web_offers.is_offered OR excluded.is_offered,
                     is_accepted = web_offers.is_accepted OR excluded.is_accepted, is_declined = excluded.is_declined,
                     is_engaged = web_offers.is_engaged OR excluded.is_engaged, is_converted = excluded.is_converted
@@ -83,7 +85,8 @@ struct VisitBatch {
                 INSERT INTO web_events (visit, time, type, attributes) SELECT visit, time, type, attributes
                 FROM json_populate_recordset(NULL::web_events, \(JSONValue.list(events).encodedText)) RETURNING id
             )
-            INSERT INTO web_outbox (events) SELECT array_agg(id ORDER BY id) FROM events WHERE \(forJourneys) GROUP BY id / 500
+            INSERT INTO web_outbox (events) SELECT array_agg(id ORDER BY id) FROM events WHERE \(forJourneys)
+            GROUP BY id / 500
             """)
     }
 

@@ -38,7 +38,8 @@ package struct VisitEvent: APIModel, Equatable {
             })
     }
 
-    /// Returns the type and attributes in the cluster's journey. Types outlast an erasure there, so visitors choose none.
+    /// Returns the type and attributes in the cluster's journey.
+    /// Types outlast an erasure there, so visitors choose none.
     var inJourney: (type: String, attributes: [String: String]) {
         guard standard != nil else { return ("webEvent", attributes.merging(["event": type]) { $1 }) }
         return ("web" + type.prefix(1).uppercased() + type.dropFirst(), attributes)

@@ -2,7 +2,8 @@ import AppCore
 import Database
 import Foundation
 
-/// Erases, expires and exports what was tracked. The counts of visits and offers stay for reports, without their visitor.
+/// Erases, expires and exports what was tracked.
+/// The counts of visits and offers stay for reports, without their visitor.
 struct VisitorData: AddressKeyedData {
     static let expiryName = "engagement.expire"
     private static let expiredAtOnce = 500
@@ -51,9 +52,11 @@ struct VisitorData: AddressKeyedData {
     func export(_ subject: DataSubject, limit: Int) -> KeyValuePairs<String, SQL> {
         let visitors: SQL = """
             web_visitors.id IN (
-                SELECT id FROM web_visitors WHERE \(sql: Self.visitors(of: subject.conversations)) AND customer IS NOT NULL
+                SELECT id FROM web_visitors WHERE \(sql: Self.visitors(of: subject.conversations))
+                    AND customer IS NOT NULL
                 UNION SELECT id FROM web_visitors
-                WHERE \(sql: Self.visitors(ofCustomers: subject.customers)) AND (\(subject.includesUnverified) OR customer IS NULL))
+                WHERE \(sql: Self.visitors(ofCustomers: subject.customers))
+                    AND (\(subject.includesUnverified) OR customer IS NULL))
             """
         return ["siteVisits": Self.export(visitors, limit: limit)]
     }
@@ -64,7 +67,8 @@ struct VisitorData: AddressKeyedData {
     func erase(where condition: SQL, keeping: SQL = "false", in transaction: Transaction) async throws -> Int {
         let rows = try await transaction.query(
             """
-            DELETE FROM web_visitors WHERE id IN (SELECT id FROM web_visitors WHERE \(sql: condition) ORDER BY key FOR UPDATE)
+            DELETE FROM web_visitors WHERE id IN (SELECT id FROM web_visitors WHERE \(sql: condition)
+                ORDER BY key FOR UPDATE)
             RETURNING id, CASE WHEN NOT (\(sql: keeping)) THEN record END AS record
             """)
         guard !rows.isEmpty else { return 0 }
@@ -79,15 +83,22 @@ struct VisitorData: AddressKeyedData {
     /// The journey of an identified visitor stays with its customer, under the cluster's retention.
     var expiryJob: JobKind {
         JobKind(Self.expiryName, .atLeastOnce(attempts: 1_000)) { _ in
-            let (now, limit) = (services.now, Self.expiredAtOnce)
+            let now = services.now
+            let limit = Self.expiredAtOnce
             let most = try await services.database.transaction { transaction in
                 let visitors = try await erase(
                     where:
-                        "expires_at <= \(now) AND id IN (SELECT id FROM web_visitors WHERE expires_at <= \(now) LIMIT \(limit))",
+                        """
+                        expires_at <= \(now) AND id IN (SELECT id FROM web_visitors
+                            WHERE expires_at <= \(now) LIMIT \(limit))
+                        """,
                     keeping: "is_merged", in: transaction)
                 let visits = try await anonymize(
                     where:
-                        "id IN (SELECT id FROM web_visits WHERE state IS NOT NULL AND expires_at <= \(now) LIMIT \(limit))",
+                        """
+                        id IN (SELECT id FROM web_visits WHERE state IS NOT NULL AND expires_at <= \(now)
+                            LIMIT \(limit))
+                        """,
                     in: transaction)
                 return max(visitors, visits)
             }
@@ -127,7 +138,8 @@ struct VisitorData: AddressKeyedData {
     private static func export(_ visitors: SQL, limit: Int) -> SQL {
         """
         SELECT json_build_object(
-            'site', visit.site, 'name', name, 'email', email, 'startedAt', began, 'attributes', state::json->'attributes',
+            'site', visit.site, 'name', name, 'email', email, 'startedAt', began,
+            'attributes', state::json->'attributes',
             'segments', segments, 'outcomes', outcomes, 'scores', state::json->'scores',
             'events', ARRAY(
                 SELECT json_build_object('time', time, 'type', type, 'attributes', attributes) FROM web_events

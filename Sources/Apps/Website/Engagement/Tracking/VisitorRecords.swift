@@ -4,49 +4,13 @@ import Foundation
 import JSONDocuments
 import TandemSDK
 
-/// One browser on one site.
-struct TrackedVisitor: Sendable {
-    let id: String
-    let division: String
-    /// The visitor's own record among the cluster's customers, which holds its journey.
-    let record: String?
-    /// The customer who has the visitor's email address.
-    let customer: String?
-    private(set) var name: String?
-    private(set) var email: String?
-
-    init(_ row: Row) throws {
-        id = try row.get("id")
-        division = try row.get("division")
-        record = try row.optional("record")
-        customer = try row.optional("customer")
-        name = try row.optional("name")
-        email = try row.optional("email")
-    }
-
-    static func find(_ id: String, in database: some SQLExecutor) async throws -> TrackedVisitor? {
-        try await database.query("SELECT * FROM web_visitors WHERE id = \(id)").first.map(Self.init)
-    }
-
-    /// Stores details that the visitor has submitted. The first address stays, because the journey has joined its customer.
-    mutating func identify(
-        _ address: String, name: String?, _ services: Services, in transaction: Transaction
-    ) async throws {
-        let address = address.lowercased()
-        guard email == nil || email == address else { return }
-        (email, self.name) = (address, name.flatMap { $0.isEmpty ? nil : String($0.prefix(100)) } ?? self.name)
-        try await transaction.query("UPDATE web_visitors SET email = \(email), name = \(self.name) WHERE id = \(id)")
-        guard customer == nil else { return }
-        try await services.jobs.schedule(VisitorRecords.identifyName, key: id, at: services.now, in: transaction)
-    }
-}
-
 /// Creates, merges and erases visitors' records in the cluster.
 ///
 /// A record never gets an identifier. It is merged into the customer who has the address, so that it can be split off
 /// again: the address is unverified, and a visitor's erasure must not erase that customer.
 struct VisitorRecords: Sendable {
-    static let (identifyName, eraseName) = ("engagement.identify", "engagement.erase")
+    static let identifyName = "engagement.identify"
+    static let eraseName = "engagement.erase"
     private static let createdAtOnce = 8
     /// Leaves half of the cluster's limit of merged records to people.
     private static let mergedLimit = 10
@@ -95,17 +59,17 @@ struct VisitorRecords: Sendable {
     }
 
     /// Returns the customer who alone has this address, and whether several have it.
-    func customer(withEmail email: String) async throws -> (found: JSONValue?, isAmbiguous: Bool) {
+    func customer(withEmail email: String) async throws -> (found: Customer?, isAmbiguous: Bool) {
         do {
             // Unlike a resolution, this fails while the index is unavailable.
-            let holders = try await cluster.json("customers?email=\(FormEncoding.escape(email))")["items"]?.list ?? []
-            let primaries = Set(holders.compactMap { $0["mergedInto"]?.text ?? $0["id"]?.text })
+            let primaries = Set(try await cluster.customers(with: .email(email)).map { $0.mergedInto ?? $0.id })
             guard primaries.count == 1, let id = primaries.first else { return (nil, primaries.count > 1) }
-            return (try await cluster.json("customers/\(id)"), false)
+            return (try await cluster.customer(id), false)
         } catch let error as TandemError where error.status == 400 {
             return (nil, true)
         }
     }
+
     /// One slot, so that two devices with the same new address do not create two customers.
     var identifyJob: JobKind {
         JobKind(Self.identifyName, .atLeastOnce(attempts: 20), ownSlots: 1) { job in
@@ -115,7 +79,7 @@ struct VisitorRecords: Sendable {
             var record = visitor.record
             if record == nil { record = try await create(for: [visitor.id: visitor.division])[visitor.id] }
             guard !isAmbiguous, let record else { return .done }
-            var id = found?["id"]?.text
+            var id = found?.id
             if id == nil {
                 let details = JSONValue.fields(["name": visitor.name.map { .text($0) }, "emails": [.text(email)]])
                 id = try await create(details, in: visitor.division, key: "customer-" + visitor.id)
@@ -128,13 +92,11 @@ struct VisitorRecords: Sendable {
                 ).isEmpty
             else { return .done }
             do {
-                let merged = try await cluster.json("customers/\(id)")["merged"]?.list ?? []
-                guard merged.count < Self.mergedLimit || merged.contains(.text(record)) else { return .done }
+                let merged = try await cluster.customer(id).merged ?? []
+                guard merged.count < Self.mergedLimit || merged.contains(record) else { return .done }
                 // A merge must not let the site's division see the customer.
-                let cleared = try await cluster.send(
-                    "PATCH", "\(TandemClient.basePath)/customers/\(record)", body: Array(#"{"divisions": []}"#.utf8))
-                guard cleared.status == 200 else { throw TandemError(cleared) }
-                _ = try await cluster.json("customers/\(id)/merge", posting: ["customer": .text(record)])
+                try await cluster.changeCustomer(record, CustomerFields(divisions: []))
+                try await cluster.mergeCustomer(record, into: id)
             } catch let error as TandemError where error.status == 409 || error.status == 404 {
                 return .done
             }
@@ -150,26 +112,18 @@ struct VisitorRecords: Sendable {
                 id: "apps:engagement", name: "Engagement", clusterRoles: [.integration, .compliance], divisions: ["*"],
                 permissions: []))
         return JobKind(Self.eraseName, .atLeastOnce(attempts: 1_000), ownSlots: 8) { job in
-            let path = "customers/\(job.key)"
             guard try await hasRoomForErasure(officer) else { return .again(at: services.now + 60) }
             do {
-                if try await officer.json(path + "/legal-hold")["active"] == true {
+                if try await officer.legalHold(onCustomer: job.key).active {
                     return .again(at: services.now + 86_400)
                 }
-                let record = try await officer.json(path)
+                let record = try await officer.customer(job.key)
                 // A user has made it a customer of its own.
-                let isCustomer = ["merged", "emails", "phones", "handles", "externalIds"].contains {
-                    record[$0]?.list?.isEmpty == false
-                }
-                guard !isCustomer else { return .done }
-                if let primary = record["mergedInto"]?.text {
-                    _ = try await officer.json("customers/\(primary)/unmerge", posting: ["customer": .text(job.key)])
-                }
+                let lists = [record.merged, record.emails, record.phones, record.handles, record.externalIds]
+                guard !lists.contains(where: { $0?.isEmpty == false }) else { return .done }
+                if let primary = record.mergedInto { try await officer.unmergeCustomer(job.key, from: primary) }
                 // The cluster refuses this if a merge has come in between, or the split has not finished.
-                let response = try await officer.send("DELETE", "\(TandemClient.basePath)/\(path)?merged=false")
-                guard response.status == 202, let operation = try JSONParser.parse(response.body)["id"]?.text else {
-                    throw TandemError(response)
-                }
+                let operation = try await officer.eraseCustomer(job.key, includesMerged: false).id
                 try await services.database.query(
                     "INSERT INTO web_erasures VALUES (\(operation), \(services.now)) ON CONFLICT DO NOTHING")
             } catch let error as TandemError where error.status == 404 {
@@ -185,10 +139,7 @@ struct VisitorRecords: Sendable {
         {
             let operation: String = try row.get("operation")
             do {
-                guard
-                    try await !["erasing", "purging"].contains(
-                        officer.json("cluster/operations/\(operation)")["state"]?.text)
-                else { return false }
+                guard try await ![.erasing, .purging].contains(officer.operation(operation).state) else { return false }
             } catch let error as TandemError where error.status == 404 {
                 // The cluster lists only the newest finished ones.
             }
@@ -200,7 +151,7 @@ struct VisitorRecords: Sendable {
 
     private func create(_ customer: JSONValue, in division: String, key: String) async throws -> String {
         let body = customer.setting("divisions", to: division.isEmpty ? nil : [.text(division)])
-        guard let id = try await cluster.json("customers", posting: body, key: key)["id"]?.text else {
+        guard let id = try await cluster.createCustomer(document: body, key: key)["id"]?.text else {
             throw Problem.unavailable("The cluster returned a customer without an id.")
         }
         return id
