@@ -20,7 +20,7 @@ public enum AgentEvent: WireValue, Equatable {  // wire: since=23
     case wrapUpWaived(Ticket, attempt: UInt32)  // wire: tag=9
     /// The agent wants time after this contact.
     case wrapUpRequested(Ticket, attempt: UInt32)  // wire: tag=12
-    case reachChanged(Reach)  // wire: tag=11
+    case reachChanged(AgentConnectionState)  // wire: tag=11
     /// Whether the agent talks with somebody whom no queue has sent.
     case directCall(Bool)  // wire: tag=13
     /// Adds to the statistics for a queue and medium.

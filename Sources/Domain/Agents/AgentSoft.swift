@@ -5,7 +5,7 @@ internal import Primitives
 public struct AgentSoft: Sendable, Equatable {
     /// Where a bid stands: a queue whose best is of a medium that the agent has no room for now bids another one, and
     /// the first counts again when an award comes to nothing.
-    struct BidPlace: Sendable, Hashable {
+    struct BidKey: Sendable, Hashable {
         let queue: QueueID
         let media: MediaType
 
@@ -16,10 +16,10 @@ public struct AgentSoft: Sendable, Equatable {
     }
 
     /// What a queue last said there, and when.
-    private struct Word: Sendable, Equatable {
+    private struct QueueBids: Sendable, Equatable {
         var bids: [Bid]
         let areTentative: Bool
-        var heard: Instant
+        var received: Instant
     }
 
     /// A queue's best bid for a room that the agent has no more.
@@ -31,13 +31,13 @@ public struct AgentSoft: Sendable, Equatable {
         let until: Instant
     }
 
-    private var words: [BidPlace: Word] = [:]
+    private var bidLists: [BidKey: QueueBids] = [:]
     private var outdated: [QueueID: Outdated] = [:]
     /// Work in hand that its queue does not know any more.
     private var forgotten: [Ticket: Forgotten] = [:]
     var reservation = MediumReservation()
     var windowEnds: Instant?
-    var patience: [UInt64: Instant] = [:]
+    var awardDeadlines: [UInt64: Instant] = [:]
     /// When `available` and `status?` are said next; at once after a failover.
     var announceAt = Instant.zero
     /// No conversation is asked about its code before this.
@@ -48,13 +48,13 @@ public struct AgentSoft: Sendable, Equatable {
     /// How long a queue that asked is told of every change; it asks again before that.
     private static let listening = TimeSpan.seconds(10)
     /// The sequence of the last word about this agent; each one is newer than the one before.
-    var lastWord = Instant.zero
+    var lastSequence = Instant.zero
     /// What follows from the figures, kept so that a word costs no sum; nil until this leader has decided something.
     var shares: TimeShares?
 
     private struct Forgotten: Sendable, Equatable {
         let attempt: UInt32
-        var lastSaid: Instant
+        var lastReported: Instant
         var length = TimeSpan.zero
     }
 
@@ -63,12 +63,12 @@ public struct AgentSoft: Sendable, Equatable {
     mutating func forgotten(_ ticket: Ticket, attempt: UInt32, besides slots: [AgentSlot], at now: Instant) -> TimeSpan
     {
         forgotten = forgotten.filter { known in slots.contains { $0.ticket == known.key } }
-        var said =
-            forgotten[ticket].flatMap { $0.attempt == attempt ? $0 : nil } ?? .init(attempt: attempt, lastSaid: now)
-        said.length = said.length + min(now - said.lastSaid, ProtocolTiming.reannouncement * 2)
-        said.lastSaid = now
-        forgotten[ticket] = said
-        return said.length
+        var report =
+            forgotten[ticket].flatMap { $0.attempt == attempt ? $0 : nil } ?? .init(attempt: attempt, lastReported: now)
+        report.length = report.length + min(now - report.lastReported, ProtocolTiming.reannouncement * 2)
+        report.lastReported = now
+        forgotten[ticket] = report
+        return report.length
     }
 
     // MARK: signs of life
@@ -81,8 +81,8 @@ public struct AgentSoft: Sendable, Equatable {
     private static let sessionLimit = 16
 
     /// Records a sign of life: an open session, ``AgentCommand/noSession`` for a request, or nil for a heartbeat.
-    mutating func hear(_ session: UInt64?, in context: DecisionContext) {
-        let until = context.hasInstantDelivery ? .distantFuture : context.now + AgentState.patience
+    mutating func recordSignOfLife(_ session: UInt64?, in context: DecisionContext) {
+        let until = context.hasInstantDelivery ? .distantFuture : context.now + AgentState.connectionTimeout
         if session == AgentCommand.allSessions {
             sessions = sessions.mapValues { _ in until }
             if !sessions.isEmpty { silentFrom = until }
@@ -121,30 +121,30 @@ public struct AgentSoft: Sendable, Equatable {
     }
 
     func announces(_ state: AgentState) -> Bool {
-        state.slots.contains { $0.isReserved || $0.isConnected || unwatched($0) } || !state.room.isZero
+        state.slots.contains { $0.isReserved || $0.isConnected || lacksDeadline($0) } || !state.room.isZero
     }
 
     /// When its conversation is asked next; nil unless only a code can free this slot.
-    func codeQuestionDue(_ slot: AgentSlot) -> Instant? {
+    func codeQueryDue(_ slot: AgentSlot) -> Instant? {
         guard case .wrapUp(_, nil) = slot.state, askForCodesAt != .distantFuture else { return nil }
-        return slot.contact.ended.map { max($0 + AgentState.codePatience, askForCodesAt) }
+        return slot.contact.ended.map { max($0 + AgentState.codeQueryInterval, askForCodesAt) }
     }
 
     /// An award whose patience a failover forgot: it is counted afresh.
-    func unwatched(_ slot: AgentSlot) -> Bool { slot.reservation.map { patience[$0] == nil } ?? false }
+    func lacksDeadline(_ slot: AgentSlot) -> Bool { slot.reservation.map { awardDeadlines[$0] == nil } ?? false }
 
     /// Bids in hand, in no order.
-    var bids: [Bid] { words.values.flatMap(\.bids) }
+    var bids: [Bid] { bidLists.values.flatMap(\.bids) }
     /// Those that say what waits now. While a window waits for a late timer they grow no older: it will award one of them.
     func claims(at now: Instant) -> [Bid] {
         let time = min(now, windowEnds ?? now)
-        return words.values.flatMap { time - $0.heard <= AgentState.bidClaim ? $0.bids : [] }
+        return bidLists.values.flatMap { time - $0.received <= AgentState.bidClaim ? $0.bids : [] }
     }
 
     /// A queue's new word takes the place of its last one.
     mutating func keep(_ bids: [Bid], areTentative: Bool, at now: Instant) {
         guard let first = bids.first else { return }
-        words[BidPlace(first)] = Word(bids: bids, areTentative: areTentative, heard: now)
+        bidLists[BidKey(first)] = QueueBids(bids: bids, areTentative: areTentative, received: now)
         if !outdated.isEmpty { outdated[first.queue] = nil }
     }
 
@@ -162,38 +162,38 @@ public struct AgentSoft: Sendable, Equatable {
         outdated.values.filter { $0.until >= now && !($0.isAwarded && $0.bid.media == media) }.map(\.bid)
     }
 
-    func isTentative(_ bid: Bid) -> Bool { words[BidPlace(bid)]?.areTentative ?? false }
+    func isTentative(_ bid: Bid) -> Bool { bidLists[BidKey(bid)]?.areTentative ?? false }
 
     /// They go on keeping lower work away while their queues are asked.
     mutating func renewTentativeBids(at now: Instant) {
-        for (place, word) in words where word.areTentative { words[place]?.heard = now }
+        for (key, list) in bidLists where list.areTentative { bidLists[key]?.received = now }
     }
 
     mutating func forgetTentativeBids(of queue: QueueID) {
-        words = words.filter { $0.key.queue != queue || !$0.value.areTentative }
+        bidLists = bidLists.filter { $0.key.queue != queue || !$0.value.areTentative }
     }
 
     /// What a queue bid for other media, and ranks above its best of now, is not there any more, or never was the agent's turn.
     /// - Parameter fits: whether the agent could take it: only then would the queue have named it.
     mutating func forget(above best: Bid, where fits: (Bid) -> Bool) {
-        for place in words.keys where place.queue == best.queue && place.media != best.media {
-            words[place]?.bids.removeAll { ($0.rank, $0.ticket) < (best.rank, best.ticket) && fits($0) }
+        for key in bidLists.keys where key.queue == best.queue && key.media != best.media {
+            bidLists[key]?.bids.removeAll { ($0.rank, $0.ticket) < (best.rank, best.ticket) && fits($0) }
         }
     }
 
     /// The best that a queue has now: what it bid before and ranks lower stands behind it.
     mutating func keep(next bid: Bid, at now: Instant) {
-        let behind = (words[BidPlace(bid)]?.bids ?? []).filter { ($0.rank, $0.ticket) > (bid.rank, bid.ticket) }
+        let behind = (bidLists[BidKey(bid)]?.bids ?? []).filter { ($0.rank, $0.ticket) > (bid.rank, bid.ticket) }
         keep([bid] + behind, areTentative: false, at: now)
     }
 
     /// Nothing that this queue has bid is there any more.
-    mutating func forget(_ queue: QueueID) { words = words.filter { $0.key.queue != queue } }
+    mutating func forget(_ queue: QueueID) { bidLists = bidLists.filter { $0.key.queue != queue } }
 
-    mutating func drop(_ bid: Bid) { words[BidPlace(bid)]?.bids.removeAll { $0 == bid } }
+    mutating func drop(_ bid: Bid) { bidLists[BidKey(bid)]?.bids.removeAll { $0 == bid } }
 
     mutating func forgetBids() {
-        words = [:]
+        bidLists = [:]
         windowEnds = nil
     }
 }

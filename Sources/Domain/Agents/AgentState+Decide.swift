@@ -12,7 +12,7 @@ extension AgentState {
         }
         turn.soft.reservation.follow(turn.state.utilization, in: context)
         turn.announceIfChanged(since: self, reservation: soft.reservation)
-        turn.noticeStatus(changedFrom: self)
+        turn.publishStatus(changedFrom: self)
         soft = turn.soft
         context = turn.context
         return Decision(reply, events: turn.events, after: turn.state, outgoing: turn.outgoing, notices: turn.notices)
@@ -55,7 +55,7 @@ struct AgentTurn {
         case .announce(let queue):
             if !state.settings.queues.contains(queue) { soft.listen(queue, in: context) }
             announce(to: [queue])
-        case .prospect(let queue, let prospect): soft.reservation.hear(prospect, of: queue, in: context)
+        case .prospect(let queue, let prospect): soft.reservation.record(prospect, of: queue, in: context)
         case .statusAnswer(let ticket, let attempt, let status): answered(ticket, attempt, status)
         case .setPresence(let presence, let onQueue): return setPresence(presence, onQueue)
         case .directCall(let isActive):
@@ -79,14 +79,14 @@ struct AgentTurn {
     }
 
     /// What a queue may know now, with a sequence of its own.
-    mutating func word() -> AgentSnapshot {
-        soft.lastWord = max(context.now, soft.lastWord + .microseconds(1))
-        return state.snapshot(at: soft.lastWord, soft.reservation)
+    mutating func nextSnapshot() -> AgentSnapshot {
+        soft.lastSequence = max(context.now, soft.lastSequence + .microseconds(1))
+        return state.snapshot(at: soft.lastSequence, soft.reservation)
     }
 
     /// The same with what concerns this queue alone.
-    mutating func word(to queue: QueueID) -> AgentSnapshot {
-        var snapshot = word()
+    mutating func nextSnapshot(to queue: QueueID) -> AgentSnapshot {
+        var snapshot = nextSnapshot()
         snapshot.timeShare = shares[queue]
         return snapshot
     }
@@ -101,7 +101,7 @@ struct AgentTurn {
             state.slots.filter { $0.reservation != reservation }, state.utilization, keptFor: soft.reservation.kept)
     }
 
-    mutating func tell(_ queue: QueueID, _ command: QueueCommand) {
+    mutating func send(to queue: QueueID, _ command: QueueCommand) {
         outgoing.append(.logged(command, to: queue.key))
     }
 
@@ -135,7 +135,7 @@ struct AgentTurn {
 
     /// What the agent or somebody else has chosen for it is connected as soon as it has a slot; off queue, too.
     private mutating func takeUp(_ work: OfferedWork) {
-        guard state.exists, !state.isFull, work.approach != .forced || state.reach == .connected else {
+        guard state.exists, !state.isFull, work.approach != .forced || state.connectionState == .connected else {
             return refuse(work)
         }
         // Whoever begins work is there.
@@ -154,7 +154,7 @@ struct AgentTurn {
         let capacity = capacity(without: reservation)
         let rivals = soft.bids.filter { $0.queue != work.queue && capacity.free($0.media, $0.label) > 0 }
         guard let best = ranked(rivals).first, (best.rank, best.ticket) < (work.rank, work.ticket) else { return false }
-        soft.patience[reservation] = nil
+        soft.awardDeadlines[reservation] = nil
         log(.awardDropped(reservation: reservation))
         awardNow(best)
         return true
@@ -170,7 +170,7 @@ struct AgentTurn {
     }
 
     private mutating func refuse(_ work: OfferedWork) {
-        tell(work.queue, .refused(work.ticket, attempt: work.attempt, word(to: work.queue)))
+        send(to: work.queue, .refused(work.ticket, attempt: work.attempt, nextSnapshot(to: work.queue)))
     }
 
     /// The push competes as a bid with those that are about to come.
@@ -181,7 +181,7 @@ struct AgentTurn {
     }
 
     private mutating func granted(_ work: OfferedWork, _ reservation: UInt64) {
-        soft.patience[reservation] = nil
+        soft.awardDeadlines[reservation] = nil
         if state.award(reservation) != nil, state.takesOffers, fits(work, insteadOf: reservation),
             !choosesAnew(reservation, offered: work)
         {
@@ -194,7 +194,7 @@ struct AgentTurn {
             announce(to: [work.queue])
         }
         guard context.planted != .release else { return }
-        tell(work.queue, .release(work.ticket, attempt: work.attempt, state.id))
+        send(to: work.queue, .release(work.ticket, attempt: work.attempt, state.id))
     }
 
     /// The queue may grant something else than was asked for, which takes more, or asks a skill that is gone.
@@ -205,7 +205,7 @@ struct AgentTurn {
     }
 
     private mutating func gone(_ reservation: UInt64, _ queue: QueueID, _ next: Bid?) {
-        soft.patience[reservation] = nil
+        soft.awardDeadlines[reservation] = nil
         guard state.award(reservation) != nil else { return }
         log(.awardDropped(reservation: reservation))
         if let next, next.queue == queue { soft.keep(next: next, at: context.now) } else { soft.forget(queue) }
@@ -213,11 +213,11 @@ struct AgentTurn {
     }
 
     private mutating func ring(_ work: OfferedWork, replacing reservation: UInt64?) {
-        if let reservation { soft.patience[reservation] = nil }
+        if let reservation { soft.awardDeadlines[reservation] = nil }
         log(.reserved(work, replacing: reservation))
         // Other bids may be for what is left, and their window open.
         if state.room.isZero { soft.forgetBids() }
-        tell(work.queue, .ringing(work.ticket, attempt: work.attempt, state.id))
+        send(to: work.queue, .ringing(work.ticket, attempt: work.attempt, state.id))
         if work.isOwn || !context.publishesEvents { return }
         var fields: [Notice.Pair] = [
             .init("offerId", .text(work.offer.text)), .init("conversation", .text(work.ticket.conversation.key)),
@@ -237,13 +237,13 @@ struct AgentTurn {
     mutating func connected(_ ticket: Ticket, _ attempt: UInt32) {
         guard let (slot, work) = state.slot(ticket, attempt: attempt), slot.isReserved else { return }
         log(.connected(ticket, attempt: attempt))
-        noticeOfferEnded(work, "accepted")
+        publishOfferEnded(work, "accepted")
     }
 
     private mutating func free(_ ticket: Ticket, _ attempt: UInt32, _ reason: FreeReason) {
         guard let (slot, work) = state.slot(ticket, attempt: attempt) else { return }
         let wrapUp = reason == .end ? wrapUp(work) : nil
-        if reason == .end, wrapUp == nil { tellTimes(slot, work) }
+        if reason == .end, wrapUp == nil { reportTimes(slot, work) }
         log(.freed(ticket, attempt: attempt, reason, wrapUp: wrapUp))
         guard slot.isReserved else { return }
         let outcome =
@@ -253,10 +253,10 @@ struct AgentTurn {
             case .declined: "declined"
             case .end: "accepted"
             }
-        noticeOfferEnded(work, outcome)
+        publishOfferEnded(work, outcome)
     }
 
-    private mutating func noticeOfferEnded(_ work: OfferedWork, _ outcome: String) {
+    private mutating func publishOfferEnded(_ work: OfferedWork, _ outcome: String) {
         if work.isOwn || !context.publishesEvents { return }
         notices.append(
             Notice(
@@ -268,16 +268,17 @@ struct AgentTurn {
         switch status {
         case .current: break
         case .connected: connected(ticket, attempt)
-        case .free(let reason): if !awaitsWord(ticket, attempt, reason) { free(ticket, attempt, reason) }
+        case .free(let reason): if !awaitsLoggedFree(ticket, attempt, reason) { free(ticket, attempt, reason) }
         }
     }
 
     /// A queue that has forgotten the ticket cannot say how it ended. Its own word of that time can, and is on its way.
-    private mutating func awaitsWord(_ ticket: Ticket, _ attempt: UInt32, _ reason: FreeReason) -> Bool {
+    private mutating func awaitsLoggedFree(_ ticket: Ticket, _ attempt: UInt32, _ reason: FreeReason) -> Bool {
         guard reason == .off, let slot = state.slot(ticket, attempt: attempt)?.0 else { return false }
         switch slot.state {
         case .reserved, .connected:
-            return soft.forgotten(ticket, attempt: attempt, besides: state.slots, at: context.now) < AgentState.wordTime
+            return soft.forgotten(ticket, attempt: attempt, besides: state.slots, at: context.now)
+                < AgentState.unknownTicketTimeout
         case .awarded, .wrapUp: return false
         }
     }
@@ -311,7 +312,7 @@ struct AgentTurn {
         let leaves = state.onQueue && !onQueue
         log(.presenceChanged(presence, onQueue: onQueue))
         if leaves { giveBackOffers(.offQueue) }
-        noticePresence()
+        publishPresence()
         return .done
     }
 
@@ -321,11 +322,11 @@ struct AgentTurn {
         log(.directCall(isActive))
         for case .reserved(let work, _) in state.slots.map(\.state)
         where state.utilization.closed.contains(work.media) && work.approach == .offered {
-            tell(work.queue, .decline(work.ticket, attempt: work.attempt, state.id, why: .disconnected))
+            send(to: work.queue, .decline(work.ticket, attempt: work.attempt, state.id, why: .disconnected))
         }
     }
 
-    mutating func noticePresence() {
+    mutating func publishPresence() {
         notices.append(
             Notice(
                 "agent.presence", of: state.id.entity, division: state.settings.division, at: context.now,
@@ -338,10 +339,10 @@ struct AgentTurn {
         for slot in state.slots {
             switch slot.state {
             case .awarded(let reservation):
-                soft.patience[reservation] = nil
+                soft.awardDeadlines[reservation] = nil
                 log(.awardDropped(reservation: reservation))
             case .reserved(let work, _):
-                tell(work.queue, .decline(work.ticket, attempt: work.attempt, state.id, why: why))
+                send(to: work.queue, .decline(work.ticket, attempt: work.attempt, state.id, why: why))
                 if context.planted == .freeOff { log(.freed(work.ticket, attempt: work.attempt, .off, wrapUp: nil)) }
             case .connected, .wrapUp: break
             }
@@ -358,7 +359,7 @@ struct AgentTurn {
         // Connected work stays (routing-semantics 5).
         for slot in state.slots {
             guard case .reserved(let work, _) = slot.state, !settings.skills.satisfies(work.skills) else { continue }
-            tell(work.queue, .decline(work.ticket, attempt: work.attempt, state.id, why: .unskilled))
+            send(to: work.queue, .decline(work.ticket, attempt: work.attempt, state.id, why: .unskilled))
         }
     }
 

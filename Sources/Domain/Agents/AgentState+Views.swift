@@ -3,7 +3,7 @@ extension AgentView {
         self.init(
             settings: state.settings, presence: state.presence, onQueue: state.onQueue,
             isInDirectCall: state.isInDirectCall, notResponding: state.notResponding, idleSince: state.idleSince,
-            isThere: state.reach == .connected, slots: state.slots)
+            isThere: state.connectionState == .connected, slots: state.slots)
     }
 }
 

@@ -18,11 +18,11 @@ public struct AgentState: Entity, Equatable {
     /// How long a bid keeps a lower push away: its window, and the one in which all queues bid anew after an award.
     public static let bidClaim = TimeSpan.milliseconds(40)
     /// How long a queue must keep answering `status?` with `off` before that counts instead of its own word about the end.
-    static let wordTime = TimeSpan.seconds(30)
+    static let unknownTicketTimeout = TimeSpan.seconds(30)
     /// How long a wrap-up code is waited for before its conversation is asked, and asked again, whether it is still there.
-    public static let codePatience = TimeSpan.seconds(30)
+    public static let codeQueryInterval = TimeSpan.seconds(30)
     /// How long an ungranted award is waited for.
-    public static let awardPatience = TimeSpan.milliseconds(500)
+    public static let awardTimeout = TimeSpan.milliseconds(500)
 
     public let id: AgentID
     private var sharedSettings = Shared(AgentSettings())
@@ -41,7 +41,7 @@ public struct AgentState: Entity, Equatable {
     public internal(set) var idleFromInbound = Instant.zero
     /// When work last ended, its after-contact work included; going on queue does not count.
     public internal(set) var lastEnd = Instant.zero
-    public internal(set) var reach = Reach.connected
+    public internal(set) var connectionState = AgentConnectionState.connected
     var lastReservation: UInt64 = 0
     public internal(set) var figures = AgentFigures()
 
@@ -52,28 +52,30 @@ public struct AgentState: Entity, Equatable {
     var exists: Bool { isConfigured && !settings.isDeleted }
     /// On queue and responding: what is meant for this agent alone waits for it, even while its connection is lost.
     public var isAvailable: Bool { isConfigured && onQueue && !notResponding }
-    var takesOffers: Bool { isAvailable && reach == .connected && !isFull }
+    var takesOffers: Bool { isAvailable && connectionState == .connected && !isFull }
     /// Parked work, and what the agent begins itself, takes no room: from so many slots on nothing more comes at all.
     var isFull: Bool { slots.count { $0.reservation == nil } >= ProtocolLimits.slots / 2 }
     var capacity: Capacity { Capacity(slots, utilization) }
 
     /// What may still be taken; nothing while nothing may be offered.
-    public var room: Room { room(keptFor: nil) }
+    public var room: RemainingCapacity { room(keptFor: nil) }
 
-    func room(keptFor kept: MediaType?) -> Room {
+    func room(keptFor kept: MediaType?) -> RemainingCapacity {
         takesOffers ? Capacity(slots, utilization, keptFor: kept).room : .none
     }
 
     /// What could be taken were nothing of another medium in hand; nil where that does not matter.
-    var roomAlone: Room? { takesOffers && utilization.reserves ? Capacity.roomAlone(slots, utilization) : nil }
+    var roomAlone: RemainingCapacity? {
+        takesOffers && utilization.reserves ? Capacity.roomAlone(slots, utilization) : nil
+    }
 
     func snapshot(at now: Instant, _ reservation: MediumReservation) -> AgentSnapshot {
-        var word = AgentSnapshot(
+        var snapshot = AgentSnapshot(
             agent: id, sequence: now, isAvailable: isAvailable, room: room(keptFor: reservation.kept),
             skills: settings.skills, idleSince: idleSince, lastEnd: lastEnd, idleFromInbound: idleFromInbound,
             load: capacity.count, maximum: PerMedia { utilization[$0].maximum })
-        (word.roomAlone, word.keptFor) = (roomAlone, reservation.settled?.ticket)
-        return word
+        (snapshot.roomAlone, snapshot.keptFor) = (roomAlone, reservation.settled?.ticket)
+        return snapshot
     }
 
     func award(_ reservation: UInt64) -> AgentSlot? { slots.first { $0.reservation == reservation } }
@@ -86,14 +88,14 @@ public struct AgentState: Entity, Equatable {
     }
 
     public func nextDue(soft: AgentSoft) -> Instant? {
-        var due = Instant.earlier(soft.windowEnds, soft.patience.values.min())
+        var due = Instant.earlier(soft.windowEnds, soft.awardDeadlines.values.min())
         for slot in slots {
             if case .wrapUp(_, let until) = slot.state {
-                due = Instant.earlier(due, until ?? soft.codeQuestionDue(slot))
+                due = Instant.earlier(due, until ?? soft.codeQueryDue(slot))
             }
         }
         if soft.announces(self) { due = Instant.earlier(due, soft.announceAt) }
-        return Instant.earlier(due, Instant.earlier(reachDue(soft), soft.reservation.next))
+        return Instant.earlier(due, Instant.earlier(connectionDue(soft), soft.reservation.next))
     }
 
     public mutating func apply(_ event: AgentEvent, at time: Instant) {
@@ -149,9 +151,9 @@ public struct AgentState: Entity, Equatable {
             for index in slots.indices where slots[index].ticket == ticket {
                 slots[index].wrapUp(attempt, as: \.requested)
             }
-        case .reachChanged(let reach):
-            self.reach = reach
-            if reach.isGone, isInDirectCall { talk(directly: false) }
+        case .reachChanged(let connectionState):
+            self.connectionState = connectionState
+            if connectionState.isGone, isInDirectCall { talk(directly: false) }
         case .directCall(let isActive): talk(directly: isActive)
         case .counted: break
         }

@@ -4,15 +4,15 @@ internal import Primitives
 extension AgentTurn {
     mutating func take(_ bids: [Bid], areTentative: Bool) {
         guard let first = bids.first else { return }
-        let word = bids.filter { $0.queue == first.queue && $0.media == first.media }
+        let batch = bids.filter { $0.queue == first.queue && $0.media == first.media }
         let capacity = capacity
         guard state.takesOffers else { return }
-        guard word.contains(where: { capacity.free($0.media, $0.label) > 0 }) else {
+        guard batch.contains(where: { capacity.free($0.media, $0.label) > 0 }) else {
             return soft.expectBids(after: [first], in: context)
         }
-        soft.keep(word, areTentative: areTentative, at: context.now)
+        soft.keep(batch, areTentative: areTentative, at: context.now)
         soft.forget(above: first) { capacity.free($0.media, $0.label) > 0 }
-        guard word.contains(where: { !isInHand($0.ticket) }) else { return }
+        guard batch.contains(where: { !isInHand($0.ticket) }) else { return }
         if soft.windowEnds == nil { soft.windowEnds = context.now + context.bidWindow }
     }
 
@@ -101,14 +101,14 @@ extension AgentTurn {
 
     mutating func award(_ bid: Bid) {
         // As it was before this award: the queue may offer something else on the same slot.
-        let (word, beaten) = (word(to: bid.queue), beaten(by: bid))
+        let (snapshot, beaten) = (nextSnapshot(to: bid.queue), beaten(by: bid))
         let reservation = state.lastReservation + 1
         log(.awarded(bid, reservation: reservation))
         soft.expectBids(after: [bid], areAwarded: true, in: context)
-        soft.patience[reservation] = context.now + AgentState.awardPatience
-        tell(
-            bid.queue,
-            .award(bid.ticket, reservation: reservation, media: bid.media, word, beaten: beaten))
+        soft.awardDeadlines[reservation] = context.now + AgentState.awardTimeout
+        send(
+            to: bid.queue,
+            .award(bid.ticket, reservation: reservation, media: bid.media, snapshot, beaten: beaten))
     }
 
     /// The best of each other queue that would have fitted, and ranks lower.
@@ -127,21 +127,21 @@ extension AgentTurn {
     mutating func due() {
         let now = context.now
         if let ends = soft.windowEnds, ends <= now { awardBids(mayAsk: true) }
-        for (reservation, end) in soft.patience.sorted(by: { $0.key < $1.key }) where end <= now {
-            soft.patience[reservation] = nil
+        for (reservation, end) in soft.awardDeadlines.sorted(by: { $0.key < $1.key }) where end <= now {
+            soft.awardDeadlines[reservation] = nil
             if state.award(reservation) != nil { log(.awardDropped(reservation: reservation)) }
         }
         for slot in state.slots {
             guard case .wrapUp(let work, .some(let until)) = slot.state, until <= now else { continue }
             endWrapUp(work)
         }
-        lookAfterReach()
+        checkConnection()
         askForCodes()
-        if soft.announceAt <= now { sayAgain() }
+        if soft.announceAt <= now { reannounce() }
     }
 
     /// What a lost soft message would have said: free capacity, and whether slots in hand still stand.
-    private mutating func sayAgain() {
+    private mutating func reannounce() {
         soft.announceAt = context.nextAnnouncement
         // Also that nothing is free: a queue that missed it would push to an agent who only seems free.
         announce(to: soft.audience(state, at: context.now))
@@ -157,7 +157,7 @@ extension AgentTurn {
                 outgoing.append(
                     .soft(QueueCommand.status(work.ticket, attempt: work.attempt, state.id), to: work.queue.key))
             case .awarded(let reservation):
-                if soft.unwatched(slot) { soft.patience[reservation] = context.now + AgentState.awardPatience }
+                if soft.lacksDeadline(slot) { soft.awardDeadlines[reservation] = context.now + AgentState.awardTimeout }
             case .wrapUp: break
             }
         }
@@ -203,13 +203,13 @@ extension AgentTurn {
     }
 
     /// A queue takes whom it gives something for busy until it hears otherwise, also who has as much room as before.
-    private mutating func askForMore(_ room: Room) {
+    private mutating func askForMore(_ room: RemainingCapacity) {
         guard !room.isZero else { return }
         for case .reserved(let work, _) in events { announce(to: [work.queue]) }
     }
 
     mutating func announce(to queues: [QueueID]) {
-        var snapshot = word()
+        var snapshot = nextSnapshot()
         let shares = shares
         let awards = state.slots.count { $0.reservation != nil }
         // Where words are instant, no two queues push at once.

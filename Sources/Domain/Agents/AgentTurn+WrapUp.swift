@@ -6,7 +6,7 @@ extension AgentTurn {
         switch work.afterContactWork {
         case .none, .optional, .agentRequested: nil
         // Nobody is there to give a code.
-        case _ where state.reach.isGone: AgentEvent.WrapUp(until: context.now)
+        case _ where state.connectionState.isGone: AgentEvent.WrapUp(until: context.now)
         case .mandatory: AgentEvent.WrapUp(until: nil)
         case .mandatoryTimed(let length, _): AgentEvent.WrapUp(until: context.now + length)
         }
@@ -26,8 +26,8 @@ extension AgentTurn {
         // So may its word that the offer was accepted, of which the desktop has to hear.
         connected(ticket, attempt)
         if let (slot, work) = state.slot(ticket, attempt: attempt) {
-            guard let length = work.afterContactWork.fixedTime, !state.reach.isGone else {
-                tellTimes(slot, work, code)
+            guard let length = work.afterContactWork.fixedTime, !state.connectionState.isGone else {
+                reportTimes(slot, work, code)
                 return log(.freed(ticket, attempt: attempt, .end, wrapUp: nil))
             }
             log(.freed(ticket, attempt: attempt, .end, wrapUp: AgentEvent.WrapUp(until: context.now + length)))
@@ -37,12 +37,12 @@ extension AgentTurn {
                 work.afterContactWork.owesCode
             else { continue }
             guard work.afterContactWork.fixedTime != nil, let until, until > context.now else {
-                tellTimes(slot, work, code)
+                reportTimes(slot, work, code)
                 log(.wrapUpEnded(ticket, attempt: attempt))
                 continue
             }
             // The time goes on without a code to wait for.
-            tellTimes(slot, work, code, at: until)
+            reportTimes(slot, work, code, at: until)
             log(.wrapUpWaived(ticket, attempt: attempt))
         }
     }
@@ -52,7 +52,7 @@ extension AgentTurn {
         defer { log(.wrapUpEnded(work.ticket, attempt: work.attempt)) }
         guard work.afterContactWork.owesCode else { return }
         for slot in state.slots where slot.isWrapUp && slot.ticket == work.ticket {
-            tellTimes(slot, work, work.defaultWrapUpCode)
+            reportTimes(slot, work, work.defaultWrapUpCode)
         }
         let timedOut = ConversationCommand.wrapUpTimedOut(
             work.ticket, attempt: work.attempt, code: work.defaultWrapUpCode)
@@ -62,9 +62,9 @@ extension AgentTurn {
     /// Asks whether the conversations whose codes take long are still there. The agent has heard of them from their queues:
     /// if its shard never knew a conversation's log, it takes the next one for the first, and learns of no recovery.
     mutating func askForCodes() {
-        let overdue = state.slots.filter { slot in soft.codeQuestionDue(slot).map { $0 <= context.now } ?? false }
+        let overdue = state.slots.filter { slot in soft.codeQueryDue(slot).map { $0 <= context.now } ?? false }
         if overdue.isEmpty { return }
-        soft.askForCodesAt = context.hasInstantDelivery ? .distantFuture : context.now + AgentState.codePatience
+        soft.askForCodesAt = context.hasInstantDelivery ? .distantFuture : context.now + AgentState.codeQueryInterval
         for slot in overdue where !context.hasInstantDelivery {
             outgoing.append(
                 .soft(ConversationCommand.codeAwaited(slot.ticket, by: state.id), to: slot.ticket.conversation.key))
@@ -74,7 +74,7 @@ extension AgentTurn {
     /// The conversation is lost: its code will never come.
     mutating func dropWrapUp(_ slot: AgentSlot) {
         guard case .wrapUp(let work, _) = slot.state else { return }
-        if work.afterContactWork.owesCode { tellTimes(slot, work) }
+        if work.afterContactWork.owesCode { reportTimes(slot, work) }
         log(.wrapUpEnded(work.ticket, attempt: work.attempt))
     }
 
@@ -83,11 +83,11 @@ extension AgentTurn {
     /// - Parameters:
     ///   - code: what it is about. Where the queue asks for none, the conversation tells it.
     ///   - end: of the after-contact work; nil: now.
-    mutating func tellTimes(_ slot: AgentSlot, _ work: OfferedWork, _ code: String? = nil, at end: Instant? = nil) {
+    mutating func reportTimes(_ slot: AgentSlot, _ work: OfferedWork, _ code: String? = nil, at end: Instant? = nil) {
         guard !work.isOwn else { return }
         let times = slot.times(at: end ?? context.now) ?? ContactTimes(talk: .zero)
-        tell(
-            work.queue,
+        send(
+            to: work.queue,
             .worked(
                 HandledWork(
                     work.media, times, skills: work.skills.map(\.skill) + work.droppedSkills,

@@ -14,10 +14,10 @@ struct MediumReservation: Sendable, Equatable {
     private(set) var settled: Bid?
     /// When it begins, or is settled, as far as is known.
     private(set) var next: Instant?
-    private var prospects: [QueueID: Word] = [:]
+    private var prospects: [QueueID: Entry] = [:]
 
     /// What a queue last said, and until when that counts.
-    private struct Word: Equatable {
+    private struct Entry: Equatable {
         let prospect: Prospect
         let until: Instant
     }
@@ -25,9 +25,9 @@ struct MediumReservation: Sendable, Equatable {
     /// A queue says it again with each word of the agent.
     private static let validity = ProtocolTiming.reannouncement * 3
 
-    mutating func hear(_ prospect: Prospect?, of queue: QueueID, in context: DecisionContext) {
+    mutating func record(_ prospect: Prospect?, of queue: QueueID, in context: DecisionContext) {
         let until = context.hasInstantDelivery ? .distantFuture : context.now + Self.validity
-        prospects[queue] = prospect.map { Word(prospect: $0, until: until) }
+        prospects[queue] = prospect.map { Entry(prospect: $0, until: until) }
     }
 
     /// The agent has more or less in hand than the queues knew, and hears from them again; what it is kept for stays.
@@ -49,10 +49,10 @@ struct MediumReservation: Sendable, Equatable {
         let now = context.now
         prospects = prospects.filter { $0.value.until > now }
         // Its queue tells of nothing else while that waits; it may have become a callback.
-        if let last, isOld(in: context), let word = prospects[last.queue]?.prospect.bid,
-            word.ticket == last.ticket, utilization[word.media].reserveAfter != nil
+        if let last, isOld(in: context), let current = prospects[last.queue]?.prospect.bid,
+            current.ticket == last.ticket, utilization[current.media].reserveAfter != nil
         {
-            (bid, settled) = (word, word)
+            (bid, settled) = (current, current)
             return
         }
         let first = prospects.values.map(\.prospect).min {

@@ -332,7 +332,7 @@ package struct ConversationTurn {
     }
 
     /// The queue lets go of it: the rest of the wait is elsewhere, at the same age, or there is none.
-    private mutating func leaveQueue(_ ticket: Ticket, _ way: WayOut) {
+    private mutating func leaveQueue(_ ticket: Ticket, _ way: OverflowAction) {
         guard state.isLive(ticket), state.wish == nil, state.pending == nil, state.owner == nil else {
             return
         }

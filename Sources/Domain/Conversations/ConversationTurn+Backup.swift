@@ -4,7 +4,8 @@ internal import Primitives
 extension ConversationTurn {
     mutating func restore(_ bytes: [UInt8]) -> ConversationReply {
         if let existing = state.work { return .created(ConversationView(state, work: existing), isNew: false) }
-        guard let after = state.restored(from: bytes), after.transcript?.canGoOn(with: context.sealer) ?? true else {
+        guard let after = state.restored(from: bytes), after.transcript?.canContinue(with: context.sealer) ?? true
+        else {
             return .unknown
         }
         log(.restored(bytes))

@@ -14,14 +14,14 @@ struct NumberClaims: Sendable, Equatable, WireValue {
     private var numbers: [ConversationID: String] = [:]
 
     /// How long a claim waits for its conversation.
-    private static let patience = TimeSpan.seconds(60)
+    private static let timeout = TimeSpan.seconds(60)
     private static let smallest = 64
 
     init() {}
 
     /// Who has the number, unless that is over.
     func holder(of number: String, at now: Instant, isHere: (ConversationID) -> Bool) -> ConversationID? {
-        claims[number].flatMap { Self.stands($0, at: now, isHere) ? $0.conversation : nil }
+        claims[number].flatMap { Self.isValid($0, at: now, isHere) ? $0.conversation : nil }
     }
 
     /// Returns the conversation that has claimed this number in another spelling, as earlier releases stored them.
@@ -30,8 +30,8 @@ struct NumberClaims: Sendable, Equatable, WireValue {
         return spellings.compactMap { holder(of: $0, at: now, isHere: isHere) }.first
     }
 
-    private static func stands(_ claim: Claim, at now: Instant, _ isHere: (ConversationID) -> Bool) -> Bool {
-        claim.isFulfilled ? isHere(claim.conversation) : claim.since + patience > now
+    private static func isValid(_ claim: Claim, at now: Instant, _ isHere: (ConversationID) -> Bool) -> Bool {
+        claim.isFulfilled ? isHere(claim.conversation) : claim.since + timeout > now
     }
 
     mutating func claim(
@@ -39,16 +39,16 @@ struct NumberClaims: Sendable, Equatable, WireValue {
     ) {
         // At each doubling those that are over are forgotten.
         if claims.count >= Self.smallest, claims.count.nonzeroBitCount == 1 {
-            for (number, claim) in claims where !Self.stands(claim, at: time, isHere) { forget(number) }
+            for (number, claim) in claims where !Self.isValid(claim, at: time, isHere) { remove(number) }
         }
-        forget(number)
-        if let earlier = numbers[conversation] { forget(earlier) }
+        remove(number)
+        if let earlier = numbers[conversation] { remove(earlier) }
         enter(number, Claim(conversation: conversation, since: time, isFulfilled: isHere(conversation)))
     }
 
     /// It has left: whoever comes back claims its number again.
     mutating func release(_ conversation: ConversationID) {
-        if let number = numbers[conversation] { forget(number) }
+        if let number = numbers[conversation] { remove(number) }
     }
 
     private mutating func enter(_ number: String, _ claim: Claim) {
@@ -56,7 +56,7 @@ struct NumberClaims: Sendable, Equatable, WireValue {
         numbers[claim.conversation] = number
     }
 
-    private mutating func forget(_ number: String) {
+    private mutating func remove(_ number: String) {
         if let claim = claims.removeValue(forKey: number) { numbers[claim.conversation] = nil }
     }
 

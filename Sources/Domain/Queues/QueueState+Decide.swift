@@ -19,7 +19,7 @@ extension QueueState {
         turn.askMembersOnce()
         let reply = turn.take(command)
         if !turn.awaited.isEmpty { turn.bidToAwaited() }
-        if context.hasInstantDelivery { turn.tellProspects() }
+        if context.hasInstantDelivery { turn.sendProspects() }
         self = turn.state
         soft = turn.view
         context = turn.context
@@ -76,7 +76,7 @@ struct QueueTurn {
         case .decline(let ticket, let attempt, let agent, let why):
             if isOffered(ticket, attempt, agent) { decline(ticket, attempt, agent, why) }
         case .available(let snapshot, let awards, let queues): available(snapshot, awards: awards, queues: queues)
-        case .spokenFor(let agent, let media, let sequence): view.speakFor(agent, media, on: sequence)
+        case .spokenFor(let agent, let media, let sequence): view.reserveTentatively(agent, media, on: sequence)
         case .status(let ticket, let attempt, let agent): status(ticket, attempt, agent)
         case .assign(let ticket, let agent, let approach): return assign(ticket, to: agent, approach)
         case .acceptOffer(let offer, let agent): return accept(offer, agent)
@@ -86,9 +86,10 @@ struct QueueTurn {
         case .measure(let queue):
             outgoing.append(.soft(QueueCommand.measured(state.id, metrics()), to: queue.key))
         case .measured(let queue, let metrics):
-            view.others.hear(metrics, of: queue, at: context.now)
+            view.others.record(metrics, of: queue, at: context.now)
             pushAgain()
-        case .expectedWait(let media, let skills): return .wait(expectedWait(media, skills), state.figures.told[media])
+        case .expectedWait(let media, let skills):
+            return .wait(expectedWait(media, skills), state.figures.calibrations[media])
         case .figures: return .figures(state.figures, waiting: UInt32(clamping: state.waitingCount))
         case .handedOver(let ticket): countHandOver(ticket)
         case .turnedAway(let media, let line): log(.turnedAway(media, line: line))
@@ -115,35 +116,35 @@ struct QueueTurn {
             guard old.ticket < entry.ticket else { return }
             // Beside a consult the conversation has its owner here. Else only a forced recovery can leave an older
             // ticket: it is over, and its conversation knows.
-            if entry.role == .owner { close(old, lost: true, tellsConversation: false) }
+            if entry.role == .owner { close(old, lost: true, notifiesConversation: false) }
         }
         let sequence = state.lastSequence + 1
         let waitingSince = entry.waitingSince ?? context.now
         log(.enqueued(entry, waitingSince: waitingSince, sequence: sequence))
         guard let queued = state.tickets[entry.ticket], queued.state != .scheduled else {
-            return notice("queue.scheduled", entry.ticket)
+            return publish("queue.scheduled", entry.ticket)
         }
         if let assignment = entry.assignment {
-            noticeWaiting(entry.ticket)
-            return tell(
-                assignment.agent, .reserve(hold(queued, for: assignment.agent, receipt(.assignment, for: queued))))
+            publishWaiting(entry.ticket)
+            return send(
+                to: assignment.agent, .reserve(hold(queued, for: assignment.agent, receipt(.assignment, for: queued))))
         }
         comeIn(entry.ticket)
     }
 
     private mutating func comeIn(_ ticket: Ticket) {
-        noticeWaiting(ticket)
+        publishWaiting(ticket)
         noteArrival(ticket)
         advance(ticket)
         push(ticket)
         flowOutIfTooMany(ticket)
-        noteToldWait(ticket)
+        recordWaitEstimate(ticket)
     }
 
     private mutating func withdraw(_ ticket: Ticket, _ kind: WithdrawKind) {
         // Unknown only after a forced recovery: the answer is then under way or no longer wanted.
         guard let queued = state.tickets[ticket] else { return }
-        if queued.isConnected, kind == .move { return tell(ticket.conversation, .tooLate(ticket)) }
+        if queued.isConnected, kind == .move { return send(to: ticket.conversation, .tooLate(ticket)) }
         let closing: QueueEvent.Closing =
             switch kind {
             case .abandon: .abandoned
@@ -163,14 +164,14 @@ struct QueueTurn {
             let isAllowed = queued.progress.stage != .leaving || state.settings.callback.allows(number)
             // One call for each number is enough.
             guard isAllowed, claim(number, for: ticket.conversation) == .done else {
-                return tell(ticket.conversation, .leaveQueue(ticket, .noCall))
+                return send(to: ticket.conversation, .leaveQueue(ticket, .noCall))
             }
         }
         countRemovedSkills(of: queued, changingTo: routing)
         log(.changed(ticket, routing, callsBack: number != nil))
         var previous = queued.routing
         previous.recall = routing.recall
-        if previous != routing || number != nil { noticeRouting("queue.changed", ticket) }
+        if previous != routing || number != nil { publishRouting("queue.changed", ticket) }
         if routing.recall != nil, answerRecall(of: ticket) { return }
         advance(ticket)
         push(ticket)
@@ -182,36 +183,36 @@ struct QueueTurn {
             current.number == attempt
         else { return }
         if let retryAt {
-            tell(current.agent, .free(ticket, attempt: attempt, .notReached))
+            send(to: current.agent, .free(ticket, attempt: attempt, .notReached))
             log(.postponed(ticket, until: retryAt))
-            return notice("queue.scheduled", ticket)
+            return publish("queue.scheduled", ticket)
         }
-        tell(current.agent, .free(ticket, attempt: attempt, .failed))
+        send(to: current.agent, .free(ticket, attempt: attempt, .failed))
         putBack(ticket, .withdrawn, excludedUntil: context.now + Exclusions.length)
     }
 
     /// The ticket is over: the agent's slot is freed and the conversation told.
     mutating func close(
         _ queued: QueuedTicket, _ closing: QueueEvent.Closing = .over, lost: Bool = false, isCalledOff: Bool = false,
-        tellsConversation: Bool = true
+        notifiesConversation: Bool = true
     ) {
         let wasConnected = queued.isConnected
         if let attempt = queued.attempt {
             // A lost conversation takes no code any more, so no after-contact work is due either.
-            tell(
-                attempt.agent,
+            send(
+                to: attempt.agent,
                 .free(queued.ticket, attempt: attempt.number, wasConnected && !lost && !isCalledOff ? .end : .off))
         }
         countClosing(queued, closing)
         log(.closed(queued.ticket, closing))
-        noticeClosed(queued, closing)
-        guard tellsConversation else { return }
+        publishClosed(queued, closing)
+        guard notifiesConversation else { return }
         if wasConnected, isCalledOff, let attempt = queued.attempt {
             // The agent gets no after-contact work, so its segment must not wait for a code.
-            tell(queued.ticket.conversation, .wrapUpTimedOut(queued.ticket, attempt: attempt.number, code: nil))
+            send(to: queued.ticket.conversation, .wrapUpTimedOut(queued.ticket, attempt: attempt.number, code: nil))
         }
-        tell(
-            queued.ticket.conversation,
+        send(
+            to: queued.ticket.conversation,
             .withdrawn(
                 queued.ticket, wasConnected: wasConnected, triedDirect: queued.triedDirect,
                 attempts: queued.attemptsAtClose(context.now)))
@@ -238,13 +239,13 @@ struct QueueTurn {
             context.planted == .loseAlertTimer
             ? .distantFuture : context.now + state.settings.offers.alert(queued.media)
         log(.alerting(ticket, until: until))
-        notice("queue.alerting", ticket, agent: agent, attempt: attempt)
+        publish("queue.alerting", ticket, agent: agent, attempt: attempt)
         let isForAll = queued.assignment == nil && queued.role == .owner
         if current.approach != .offered || isForAll && state.settings.offers.autoAnswer { connect(ticket, current) }
     }
 
     private mutating func refused(_ ticket: Ticket, _ attempt: UInt32, _ snapshot: AgentSnapshot) {
-        if isAsked(snapshot.agent) { _ = hear(snapshot) }
+        if isRelevant(snapshot.agent) { _ = record(snapshot) }
         // It may still have room for work of other kinds.
         if !isFull(snapshot.agent, for: ticket) { view.drop(snapshot.agent) }
         if isOffered(ticket, attempt, snapshot.agent) { putBack(ticket, .withdrawn) }
@@ -263,18 +264,18 @@ struct QueueTurn {
             let best = context.planted == .late ? queued : bestWaiting(for: snapshot, media: media)
         {
             let work = hold(best, for: snapshot.agent, receipt(for: best, takenBy: snapshot, over: beaten))
-            return tell(snapshot.agent, .granted(work, reservation: reservation))
+            return send(to: snapshot.agent, .granted(work, reservation: reservation))
         }
         let next = bestWaiting(for: snapshot, media: nil).map { bid($0, for: snapshot.agent) }
         view.note(next.map { [$0] } ?? [], for: snapshot.agent)
         view.tentativeBids[snapshot.agent] = nil
-        tell(snapshot.agent, .gone(reservation: reservation, queue: state.id, next: next))
+        send(to: snapshot.agent, .gone(reservation: reservation, queue: state.id, next: next))
     }
 
     /// Whether the agent now stands in the view.
-    private mutating func hear(_ snapshot: AgentSnapshot) -> Bool {
+    private mutating func record(_ snapshot: AgentSnapshot) -> Bool {
         let isMember = state.roster.members[snapshot.agent] != nil
-        return view.hear(snapshot, isMember: isMember, window: context.bidWindow, at: context.now)
+        return view.record(snapshot, isMember: isMember, window: context.bidWindow, at: context.now)
     }
 
     private func mayBeAwarded(_ queued: QueuedTicket) -> Bool {
@@ -283,19 +284,19 @@ struct QueueTurn {
     }
 
     private mutating func available(_ snapshot: AgentSnapshot, awards: Int, queues: [QueueID]) {
-        guard isAsked(snapshot.agent) else {
+        guard isRelevant(snapshot.agent) else {
             return view.listen(to: view.outsiders.subtracting([snapshot.agent]), besides: state.roster.agents)
         }
         // Where the timer is late, all who ask would be bid firmly what is about to be pushed.
         if let retryAt = view.retryAt, retryAt <= context.now, view.tentativeBids[snapshot.agent] != nil { due() }
-        let isFree = hear(snapshot)
-        tellProspect(to: snapshot.agent, again: true)
+        let isFree = record(snapshot)
+        sendProspect(to: snapshot.agent, again: true)
         defer { if !view.newcomers.isEmpty { reconsiderNewcomers() } }
         if view.isAway(snapshot.agent) { return giveUp(on: snapshot.agent) }
         guard isFree else { return }
         view.note(awards: awards, of: snapshot.agent)
         view.shared.note(queues, of: snapshot.agent)
-        send(bids(for: snapshot, awards: awards), to: snapshot.agent)
+        sendBids(bids(for: snapshot, awards: awards), to: snapshot.agent)
     }
 
     private mutating func status(_ ticket: Ticket, _ attempt: UInt32, _ agent: AgentID) {
@@ -346,7 +347,7 @@ struct QueueTurn {
         }
         for queued in losing.sorted(by: { $0.rank < $1.rank }) {
             guard let attempt = queued.offered else { continue }
-            tell(attempt.agent, .free(queued.ticket, attempt: attempt.number, .off))
+            send(to: attempt.agent, .free(queued.ticket, attempt: attempt.number, .off))
             putBack(queued.ticket, .withdrawn)
         }
     }
@@ -358,7 +359,7 @@ struct QueueTurn {
         var returning: [QueuedTicket] = []
         for queued in state.tickets.values.sorted(by: { $0.ticket < $1.ticket }) {
             if queued.ticket.conversation.entity.shard(of: count) == shard {
-                close(queued, lost: true, tellsConversation: false)
+                close(queued, lost: true, notifiesConversation: false)
             } else if let attempt = queued.attempt, attempt.agent.entity.shard(of: count) == shard {
                 if queued.isConnected { close(queued, lost: true) } else { returning.append(queued) }
             }
@@ -379,11 +380,11 @@ struct QueueTurn {
         return queued.isOffered(attempt, to: agent)
     }
 
-    mutating func tell(_ agent: AgentID, _ command: AgentCommand) {
+    mutating func send(to agent: AgentID, _ command: AgentCommand) {
         outgoing.append(.logged(command, to: agent.key))
     }
 
-    mutating func tell(_ conversation: ConversationID, _ command: ConversationCommand) {
+    mutating func send(to conversation: ConversationID, _ command: ConversationCommand) {
         outgoing.append(.logged(command, to: conversation.key))
     }
 }

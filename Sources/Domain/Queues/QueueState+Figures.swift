@@ -14,7 +14,7 @@ extension QueueState {
         case .connected(let ticket):
             guard let queued = tickets[ticket], queued.isCounted else { return }
             let (wait, isInTime) = answer(queued, at: time)
-            if let told = queued.told { figures.ended(told, queued.media, after: wait) }
+            if let estimate = queued.waitEstimate { figures.ended(estimate, queued.media, after: wait) }
             count(queued, at: time) { counts in
                 counts.answered += 1
                 counts.answeredInTime += isInTime ? 1 : 0
@@ -23,14 +23,14 @@ extension QueueState {
             }
         case .returned(let ticket, let outcome, _):
             guard let queued = tickets[ticket], queued.isCounted else { return }
-            if case .connected(_, let since) = queued.state { return neverJoined(queued, since) }
+            if case .connected(_, let since) = queued.state { return uncountAnswer(queued, since) }
             count(queued, at: time) { counts in
                 counts.unanswered += outcome == .unanswered ? 1 : 0
                 counts.declined += outcome == .declined ? 1 : 0
             }
         case .postponed(let ticket, _):
             guard let queued = tickets[ticket], case .connected(_, let since) = queued.state else { return }
-            if queued.isCounted { return neverJoined(queued, since) }
+            if queued.isCounted { return uncountAnswer(queued, since) }
             // The agent who began it answered nobody. Now it is for all.
             count(queued, at: time) { $0.offered += 1 }
         case .flowedOut(let ticket):
@@ -65,7 +65,7 @@ extension QueueState {
     }
 
     /// The agent had accepted, but nobody was joined.
-    private mutating func neverJoined(_ queued: QueuedTicket, _ since: Instant) {
+    private mutating func uncountAnswer(_ queued: QueuedTicket, _ since: Instant) {
         let (wait, isInTime) = answer(queued, at: since)
         count(queued, at: since) { counts in
             counts.answered -= min(counts.answered, 1)
@@ -82,7 +82,7 @@ extension QueueState {
             // What the queue has let go of counts there, and whom somebody answered did not give up.
             guard !queued.isConnected, queued.progress.stage != .leaving else { return }
             let wait = time - queued.entered
-            if let told = queued.told { figures.ended(told, queued.media, after: wait) }
+            if let estimate = queued.waitEstimate { figures.ended(estimate, queued.media, after: wait) }
             count(queued, at: time) { counts in
                 counts.abandoned += 1
                 counts.shortAbandons += wait < QueueFigures.shortAbandon ? 1 : 0

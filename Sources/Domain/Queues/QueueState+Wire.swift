@@ -59,7 +59,7 @@ extension QueueState {
         let settings = try reader.read(QueueSettings.self)
         let roster = Roster(settings)
         let lastSequence = try reader.readVariable()
-        let count = try reader.readCount(each: QueuedTicket.smallestForm)
+        let count = try reader.readCount(each: QueuedTicket.minimumEncodedSize)
         var tickets = TicketTable()
         for _ in 0..<count {
             tickets.set(try QueuedTicket(decodingState: &reader, queue: QueueID(key), settings, roster))
@@ -74,7 +74,7 @@ extension QueueState {
 
 extension QueuedTicket {
     /// Bytes of the shortest form, which bound the count of tickets.
-    fileprivate static let smallestForm = 20
+    fileprivate static let minimumEncodedSize = 20
 
     /// Times are distances from `waitingSince`.
     fileprivate func encodeState(into writer: inout ByteWriter) {
@@ -102,7 +102,7 @@ extension QueuedTicket {
         writer.write(entered)
         writer.write(asOf)
         writer.write(progress)
-        writer.write(told)
+        writer.write(waitEstimate)
     }
 
     private func write(_ tag: UInt8, _ attempt: Attempt, _ time: Instant, into writer: inout ByteWriter) {
@@ -148,7 +148,7 @@ extension QueuedTicket {
         entered = try reader.readInstant()
         asOf = try reader.readInstant()
         progress = try reader.read()
-        told = try reader.readOptional()
+        waitEstimate = try reader.readOptional()
         follow(settings, roster)
     }
 }

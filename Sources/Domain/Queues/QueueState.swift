@@ -18,7 +18,7 @@ public struct QueueState: Entity, Equatable {
     /// How long an agent's answer to `reserve` or `granted` is waited for (offer-protocol section 4).
     public static let answerTime = TimeSpan.seconds(2)
     /// Who is offered so soon counts as one that had not to wait, as far as told waits are held against real ones.
-    private static let hardlyAWait = TimeSpan.seconds(1)
+    private static let negligibleWait = TimeSpan.seconds(1)
     /// Timers handled by one decision; the rest follow at once.
     static let timersPerDecision = 64
     /// Waiting tickets looked at when fresh agents may be pushed to; those behind find theirs by its next word.
@@ -134,7 +134,7 @@ public struct QueueState: Entity, Equatable {
             change(ticket) { queued in
                 queued.lastAttempt = number
                 // An agent was on the way: nobody was told anything.
-                if time - queued.entered < Self.hardlyAWait { queued.told = nil }
+                if time - queued.entered < Self.negligibleWait { queued.waitEstimate = nil }
                 let attempt = QueuedTicket.Attempt(
                     number: number, agent: agent, nonce: nonce, offered: time, approach: approach, receipt: receipt)
                 queued.state = .held(attempt, answerBy: answerBy)
@@ -158,11 +158,11 @@ public struct QueueState: Entity, Equatable {
             let (settings, roster) = (settings, roster)
             change(ticket) { $0.ask(rules, holds: holds, settings, roster) }
         case .handled, .coded, .counted, .skillsRemoved, .turnedAway: break
-        case .estimated(let ticket, let wait): change(ticket) { $0.told = wait }
+        case .estimated(let ticket, let wait): change(ticket) { $0.waitEstimate = wait }
         case .told(let ticket, let shares):
             guard let queued = tickets[ticket], let position = position(of: ticket) else { return }
             let wait = expectedWait(queued.media, position: Double(position), shares: Int(shares), at: time)
-            change(ticket) { $0.told = wait }
+            change(ticket) { $0.waitEstimate = wait }
         case .timePassed(let ticket):
             let (settings, roster) = (settings, roster)
             change(ticket) { queued in
@@ -182,7 +182,7 @@ public struct QueueState: Entity, Equatable {
             change(ticket) { queued in
                 if callsBack {
                     queued.callBack()
-                    queued.told = nil
+                    queued.waitEstimate = nil
                     // Whether it may be called now.
                     queued.pass(to: time + .microseconds(-1), settings, roster)
                 }
@@ -195,7 +195,7 @@ public struct QueueState: Entity, Equatable {
         case .connected(let ticket):
             change(ticket) { queued in
                 guard var attempt = queued.offered else { return }
-                queued.told = nil
+                queued.waitEstimate = nil
                 // The conversation has them from now on.
                 attempt.receipt = nil
                 for place in queued.finished.indices { queued.finished[place].receipt = nil }

@@ -17,14 +17,14 @@ extension QueueTurn {
     mutating func connect(_ ticket: Ticket, _ attempt: QueuedTicket.Attempt, parked: Bool = false) {
         let attempts = state.tickets[ticket]?.finished ?? []
         log(.connected(ticket))
-        tell(attempt.agent, .connected(ticket, attempt: attempt.number))
+        send(to: attempt.agent, .connected(ticket, attempt: attempt.number))
         var connection = Connection(
             agent: attempt.agent, attempt: attempt.number, offered: attempt.offered,
             owesCode: state.settings.offers.afterContactWork.owesCode, isOwn: attempt.approach == .own,
             receipt: attempt.receipt)
         connection.isParked = parked
-        tell(ticket.conversation, .connected(ticket, connection, attempts: attempts))
-        notice("queue.connected", ticket, agent: attempt.agent, attempt: attempt.number, approach: attempt.approach)
+        send(to: ticket.conversation, .connected(ticket, connection, attempts: attempts))
+        publish("queue.connected", ticket, agent: attempt.agent, attempt: attempt.number, approach: attempt.approach)
     }
 
     /// Somebody has chosen who is to have it now. Whoever was chosen before keeps it; what merely rings is withdrawn.
@@ -39,13 +39,13 @@ extension QueueTurn {
                 connect(ticket, attempt)
                 return .done
             }
-            tell(attempt.agent, .free(ticket, attempt: attempt.number, .off))
+            send(to: attempt.agent, .free(ticket, attempt: attempt.number, .off))
             log(.returned(ticket, .withdrawn, excludedUntil: nil))
-            noticeReturned(ticket, attempt, .withdrawn)
+            publishReturned(ticket, attempt, .withdrawn)
         }
         guard let waiting = state.tickets[ticket] else { return .gone }
         let cause: Receipt.Cause = approach == .taken ? .taken : .forced
-        tell(agent, .reserve(hold(waiting, for: agent, receipt(cause, for: waiting), approach)))
+        send(to: agent, .reserve(hold(waiting, for: agent, receipt(cause, for: waiting), approach)))
         return .done
     }
 
@@ -78,12 +78,12 @@ extension QueueTurn {
         switch why {
         case .declined:
             if state.tickets[ticket].map(declineAction) == .notResponding { view.lose(agent) }
-            tell(agent, .free(ticket, attempt: attempt, .declined))
+            send(to: agent, .free(ticket, attempt: attempt, .declined))
             putBack(ticket, .declined, excludedUntil: context.now + Exclusions.length)
         case .offQueue, .disconnected, .unskilled:
             // What the queue knew of it is out of date; its next word comes when it is free.
             if why == .offQueue { view.lose(agent) } else { view.drop(agent) }
-            tell(agent, .free(ticket, attempt: attempt, .off))
+            send(to: agent, .free(ticket, attempt: attempt, .off))
             putBack(ticket, .withdrawn)
         }
     }

@@ -11,9 +11,9 @@ extension QueueTurn {
             let receipt =
                 best.ticket == ticket ? receipt(for: queued, to: agent) : receipt(for: best, takenBy: agent)
             // It may rather have to be kept for another medium, now that this is what its queue has for it.
-            if context.hasInstantDelivery { tellProspect(to: agent.agent, again: false) }
+            if context.hasInstantDelivery { sendProspect(to: agent.agent, again: false) }
             warnOtherQueues(of: agent, taking: best)
-            tell(agent.agent, .reserve(hold(best, for: agent.agent, receipt)))
+            send(to: agent.agent, .reserve(hold(best, for: agent.agent, receipt)))
         }
     }
 
@@ -21,8 +21,8 @@ extension QueueTurn {
     private mutating func warnOtherQueues(of agent: AgentSnapshot, taking queued: QueuedTicket) {
         let queues = view.shared.queues(of: agent.agent)
         guard !queues.isEmpty, agent.room.left(beside: queued.media, queued.label) == nil else { return }
-        let word = QueueCommand.spokenFor(agent.agent, queued.media, sequence: agent.sequence)
-        for queue in queues where queue != state.id { outgoing.append(.soft(word, to: queue.key)) }
+        let warning = QueueCommand.spokenFor(agent.agent, queued.media, sequence: agent.sequence)
+        for queue in queues where queue != state.id { outgoing.append(.soft(warning, to: queue.key)) }
     }
 
     /// The best of those who may, by the queue's method. Where only fresh ones may, it is noted who they are, and when they can
@@ -31,7 +31,7 @@ extension QueueTurn {
         guard !queued.isResting else { return nil }
         view.follow(state.settings.routing, for: queued.media)
         let (roster, now) = (state.roster, context.now)
-        var (retryAt, fresh, spokenFor) = (view.retryAt, [AgentID](), Set<AgentID>())
+        var (retryAt, fresh, reservedElsewhere) = (view.retryAt, [AgentID](), Set<AgentID>())
         var best = choose(for: queued) { snapshot in
             if queued.excludes(snapshot.agent) || !queued.admits(snapshot.agent, roster) { return false }
             if let window = view.bidWindow(of: snapshot.agent, at: now) {
@@ -39,11 +39,13 @@ extension QueueTurn {
                 fresh.append(snapshot.agent)
                 return false
             }
-            guard view.shared.isSpokenFor(snapshot.agent, queued.media) else { return true }
-            spokenFor.insert(snapshot.agent)
+            guard view.shared.isTentativelyReserved(snapshot.agent, queued.media) else { return true }
+            reservedElsewhere.insert(snapshot.agent)
             return false
         }
-        if best == nil, !spokenFor.isEmpty { best = choose(for: queued) { spokenFor.contains($0.agent) } }
+        if best == nil, !reservedElsewhere.isEmpty {
+            best = choose(for: queued) { reservedElsewhere.contains($0.agent) }
+        }
         if best == nil {
             view.retryAt = retryAt
             awaited.formUnion(fresh)
@@ -64,7 +66,7 @@ extension QueueTurn {
             let bids = bids(for: snapshot, awards: window.awards)
             guard !bids.allSatisfy(window.bids.contains) else { continue }
             if !window.bids.isEmpty {
-                send(bids, to: agent)
+                sendBids(bids, to: agent)
             } else if !covers(view.tentativeBids[agent] ?? [], bids) {
                 view.tentativeBids[agent] = bids
                 outgoing.append(.soft(AgentCommand.tentativeBids(state.id, bids), to: agent.key))
@@ -79,7 +81,7 @@ extension QueueTurn {
     }
 
     /// Firm bids take the place of tentative ones; where there are none, these are taken back.
-    mutating func send(_ bids: [Bid], to agent: AgentID) {
+    mutating func sendBids(_ bids: [Bid], to agent: AgentID) {
         view.note(bids, for: agent)
         let hadTentative = !view.tentativeBids.isEmpty && view.tentativeBids.removeValue(forKey: agent) != nil
         if !bids.isEmpty {
@@ -89,10 +91,10 @@ extension QueueTurn {
         }
     }
 
-    private func choose(for queued: QueuedTicket, where isAsked: (AgentSnapshot) -> Bool) -> AgentSnapshot? {
+    private func choose(for queued: QueuedTicket, where isEligible: (AgentSnapshot) -> Bool) -> AgentSnapshot? {
         queued.requirement.openings == nil
-            ? view.pool.best(of: queued.aims, for: queued.requirement, where: isAsked)
-            : view.pool.best(for: queued.requirement, by: state.settings.routing, where: isAsked)
+            ? view.pool.best(of: queued.aims, for: queued.requirement, where: isEligible)
+            : view.pool.best(for: queued.requirement, by: state.settings.routing, where: isEligible)
     }
 
     /// Whether somebody may take it who has just got free, and is only bid to.
@@ -149,21 +151,21 @@ extension QueueTurn {
     }
 
     /// Where nobody repeats a word, whoever may be kept for something hears of each change.
-    mutating func tellProspects() {
+    mutating func sendProspects() {
         if view.reserving.isEmpty && view.prospects.isEmpty { return }
         for agent in Set(view.reserving.keys).union(view.prospects.keys).sorted() {
-            tellProspect(to: agent, again: false)
+            sendProspect(to: agent, again: false)
         }
     }
 
     /// What this agent would be given were it free of other media (``MediumReservation``).
     /// - Parameter again: also what it was told before.
-    mutating func tellProspect(to agent: AgentID, again: Bool) {
+    mutating func sendProspect(to agent: AgentID, again: Bool) {
         if view.reserving.isEmpty && view.prospects.isEmpty { return }
-        let told = view.prospects[agent]
+        let previous = view.prospects[agent]
         let best = view.reserving[agent].flatMap { keptWaiting(for: $0) ?? bestWaiting(for: $0, media: nil) }
         let prospect = best.map { Prospect(bid($0, for: agent), waitingSince: $0.waitingSince) }
-        guard prospect != told || again && prospect != nil else { return }
+        guard prospect != previous || again && prospect != nil else { return }
         view.prospects[agent] = prospect
         outgoing.append(.soft(AgentCommand.prospect(state.id, prospect), to: agent.key))
     }
@@ -192,7 +194,7 @@ extension QueueTurn {
             .held(
                 queued.ticket, agent, attempt: number, nonce: nonce,
                 answerBy: context.now + QueueState.answerTime, receipt: Shared(receipt), approach: approach))
-        notice("queue.offered", queued.ticket, agent: agent, attempt: number)
+        publish("queue.offered", queued.ticket, agent: agent, attempt: number)
         let isChosen = queued.assignment != nil || approach != .offered
         let asked = isChosen ? [] : queued.requirement.skills
         let dropped = isChosen ? queued.routing.skills.map(\.skill) : queued.unaskedSkills
@@ -215,9 +217,9 @@ extension QueueTurn {
     mutating func putBack(_ ticket: Ticket, _ outcome: FinishedAttempt.Outcome, excludedUntil: Instant? = nil) {
         guard let queued = state.tickets[ticket] else { return }
         log(.returned(ticket, outcome, excludedUntil: excludedUntil))
-        noticeReturned(ticket, queued.attempt, outcome)
-        if outcome.isRefusal, queued.exclusions.refusals + 1 == Exclusions.patience {
-            notice("queue.refusedOften", ticket)
+        publishReturned(ticket, queued.attempt, outcome)
+        if outcome.isRefusal, queued.exclusions.refusals + 1 == Exclusions.refusalLimit {
+            publish("queue.refusedOften", ticket)
         }
         // Who was consulted and then given the customer is no consult any more.
         let isForOne = queued.assignment != nil || queued.role != .owner && queued.isConnected
@@ -228,7 +230,7 @@ extension QueueTurn {
         if let agent = queued.attempt?.agent, view.isAway(agent) {
             giveUp(on: agent, besides: ticket)
         } else {
-            flowOutIfInVain(ticket)
+            flowOutIfUnservable(ticket)
             push(ticket)
         }
     }

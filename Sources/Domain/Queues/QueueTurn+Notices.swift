@@ -2,7 +2,7 @@ internal import Primitives
 
 /// What a queue tells those who follow it. Its figures can be counted again from these alone (routing-semantics 10).
 extension QueueTurn {
-    mutating func notice(
+    mutating func publish(
         _ name: String, _ ticket: Ticket, agent: AgentID? = nil, attempt: UInt32? = nil, approach: Approach = .offered,
         _ more: @autoclosure () -> [Notice.Pair] = []
     ) {
@@ -15,16 +15,16 @@ extension QueueTurn {
         // Promise 3: what may take an agent over its capacity says so.
         if approach != .offered { fields.append(.init("approach", .text(approach.rawValue))) }
         fields += more()
-        notice(name, fields)
+        publish(name, fields)
     }
 
-    private mutating func notice(_ name: String, _ fields: [Notice.Pair]) {
+    private mutating func publish(_ name: String, _ fields: [Notice.Pair]) {
         notices.append(Notice(name, of: state.id.entity, division: state.settings.division, at: context.now, fields))
     }
 
-    mutating func noticeWaiting(_ ticket: Ticket) { noticeRouting("queue.waiting", ticket) }
+    mutating func publishWaiting(_ ticket: Ticket) { publishRouting("queue.waiting", ticket) }
 
-    mutating func noticeRouting(_ name: String, _ ticket: Ticket) {
+    mutating func publishRouting(_ name: String, _ ticket: Ticket) {
         guard context.publishesEvents, let queued = state.tickets[ticket] else { return }
         var fields = Self.fields(queued.rankedMedia, queued.routing.skills.map(\.skill))
         if !queued.isCounted {
@@ -39,7 +39,7 @@ extension QueueTurn {
         if skills.contains(where: { $0.minimum != nil || $0.maximum != nil || $0.isSupplementary }) {
             fields.append(.init("skillTerms", .list(skills.map(Self.term))))
         }
-        notice(name, ticket, fields)
+        publish(name, ticket, fields)
     }
 
     /// Writes a skill with its range of proficiency, such as `sales:2.5:5.0`.
@@ -48,7 +48,7 @@ extension QueueTurn {
         return "\(request.skill):\(low):\(high)\(request.isSupplementary ? ":supplementary" : "")"
     }
 
-    mutating func noticeClosed(_ queued: QueuedTicket, _ closing: QueueEvent.Closing) {
+    mutating func publishClosed(_ queued: QueuedTicket, _ closing: QueueEvent.Closing) {
         var outcome: String?
         if queued.isConnected {
             if closing == .transferred { outcome = "transferred" }
@@ -57,26 +57,27 @@ extension QueueTurn {
         } else {
             outcome = closing == .abandoned ? "abandoned" : "removed"
         }
-        notice("queue.closed", queued.ticket, outcome.map { [.init("outcome", .text($0))] } ?? [])
+        publish("queue.closed", queued.ticket, outcome.map { [.init("outcome", .text($0))] } ?? [])
     }
 
-    mutating func noticeReturned(_ ticket: Ticket, _ attempt: QueuedTicket.Attempt?, _ outcome: FinishedAttempt.Outcome)
-    {
+    mutating func publishReturned(
+        _ ticket: Ticket, _ attempt: QueuedTicket.Attempt?, _ outcome: FinishedAttempt.Outcome
+    ) {
         let name = outcome == .declined ? "declined" : outcome == .unanswered ? "unanswered" : "withdrawn"
-        notice(
+        publish(
             "queue.returned", ticket, agent: attempt?.agent, attempt: attempt?.number, [.init("outcome", .text(name))])
     }
 
     /// An agent is done with an interaction, after-contact work included.
     mutating func worked(_ work: HandledWork, _ ticket: Ticket, _ agent: AgentID) {
         log(.handled(work))
-        notice("queue.handled", ticket, agent: agent, Self.fields(of: work))
+        publish("queue.handled", ticket, agent: agent, Self.fields(of: work))
     }
 
     /// A code has come later, or in place of another.
     mutating func coded(_ work: HandledWork, insteadOf before: String?) {
         log(.coded(work, insteadOf: before))
-        notice("queue.coded", Self.fields(of: work) + (before.map { [.init("insteadOf", .text($0))] } ?? []))
+        publish("queue.coded", Self.fields(of: work) + (before.map { [.init("insteadOf", .text($0))] } ?? []))
     }
 
     private static func fields(_ media: MediaType, _ skills: [String]) -> [Notice.Pair] {

@@ -3,19 +3,19 @@ internal import Primitives
 /// What a queue lets go of unserved, and rules that open it further by how it stands (routing-semantics 4).
 extension QueueTurn {
     /// What has waited too long, or waits for nobody, leaves.
-    mutating func flowOutIfInVain(_ ticket: Ticket) {
+    mutating func flowOutIfUnservable(_ ticket: Ticket) {
         guard let overflow = state.settings.overflow, let queued = state.tickets[ticket],
-            isInVain(queued, overflow, isDeserted)
+            isUnservable(queued, overflow, isUnstaffed)
         else { return }
         flowOut(queued, overflow)
     }
 
-    private func isInVain(_ queued: QueuedTicket, _ overflow: Overflow, _ isDeserted: Bool) -> Bool {
+    private func isUnservable(_ queued: QueuedTicket, _ overflow: Overflow, _ isUnstaffed: Bool) -> Bool {
         guard queued.mayFlowOut(by: overflow) else { return false }
-        let isTooLong = queued.lastMoment(overflow).map { $0 <= queued.asOf } ?? false
+        let isTooLong = queued.flowOutTime(overflow).map { $0 <= queued.asOf } ?? false
         // Somebody whom it names is waited for.
-        let isNamed = queued.isPatient || queued.aims.contains { !view.isAway($0.agent) }
-        return isTooLong || !isNamed && isDeserted
+        let isNamed = queued.waitsWhileAway || queued.aims.contains { !view.isAway($0.agent) }
+        return isTooLong || !isNamed && isUnstaffed
     }
 
     /// One that has just come, and cannot be offered at once, leaves where as many wait as may. Somebody who has just got
@@ -29,11 +29,11 @@ extension QueueTurn {
             queued.mayFlowOut(by: overflow)
         else { return false }
         // A new leader hears of its members within moments.
-        let hearing =
+        let graceEnd =
             context.hasInstantDelivery
             ? nil : view.askedAt.map { $0 + Self.pause }.flatMap { $0 > context.now ? $0 : nil }
-        if let hearing { view.retryAt = min(view.retryAt ?? hearing, hearing) }
-        if hearing != nil || isAwaited(queued) || queued.aims.contains(where: { !view.hasHeard($0.agent) }) {
+        if let graceEnd { view.retryAt = min(view.retryAt ?? graceEnd, graceEnd) }
+        if graceEnd != nil || isAwaited(queued) || queued.aims.contains(where: { !view.hasSnapshot(of: $0.agent) }) {
             view.newcomers.append(ticket)
             return false
         }
@@ -53,34 +53,34 @@ extension QueueTurn {
     private mutating func flowOut(_ queued: QueuedTicket, _ overflow: Overflow) {
         log(.flowedOut(queued.ticket))
         deferExit(of: queued)
-        notice("queue.flowedOut", queued.ticket)
-        let way: WayOut =
+        publish("queue.flowedOut", queued.ticket)
+        let action: OverflowAction =
             switch overflow.action {
             case .queue(let queue): .queue(queue)
             case .callback: .callback(boost: state.settings.callback.priorityBoost)
             case .message: .message
             case .end: .end
             }
-        tell(queued.ticket.conversation, .leaveQueue(queued.ticket, way))
+        send(to: queued.ticket.conversation, .leaveQueue(queued.ticket, action))
     }
 
     /// Before the next of more decisions than one may hold.
     static let pause = TimeSpan.milliseconds(50)
 
     /// Whether everything is to leave because no member is on queue and responds. Who was not heard of may be.
-    private var isDeserted: Bool {
+    private var isUnstaffed: Bool {
         guard state.settings.overflow?.flowsOutWithoutAgents ?? false else { return false }
         return state.roster.members.keys.allSatisfy { view.isAway($0) }
     }
 
     /// The last agent is gone: whoever waits leaves, as many as one decision may look at; the others with the next.
-    mutating func desert() {
-        guard let overflow = state.settings.overflow, isDeserted else { return }
+    mutating func flowOutIfUnstaffed() {
+        guard let overflow = state.settings.overflow, isUnstaffed else { return }
         // A backlog of work items that all stay needs no scan.
         guard overflow.isMove || state.tickets.typedItemCount < state.tickets.count else { return }
         var leaving: [QueuedTicket] = []
         state.line.all.forEach { _, ticket in
-            if let queued = state.tickets[ticket], isInVain(queued, overflow, true) { leaving.append(queued) }
+            if let queued = state.tickets[ticket], isUnservable(queued, overflow, true) { leaving.append(queued) }
             return leaving.count < QueueState.retriesPerDecision
         }
         for queued in leaving { flowOut(queued, overflow) }
@@ -110,9 +110,9 @@ extension QueueTurn {
     private mutating func metrics(of queue: QueueID) -> QueueMetrics? {
         if queue == state.id { return metrics() }
         if let known = view.others.metrics(of: queue, in: context) { return known }
-        if view.others.startAsking(queue, at: context.now) {
+        if view.others.beginRequest(queue, at: context.now) {
             outgoing.append(.soft(QueueCommand.measure(for: state.id), to: queue.key))
-            let end = context.now + OtherQueues.patience
+            let end = context.now + OtherQueues.timeout
             view.retryAt = min(view.retryAt ?? end, end)
         }
         return nil
@@ -120,7 +120,7 @@ extension QueueTurn {
 
     /// Whoever stands further behind hears the answers, too, once there are no more questions.
     mutating func askAgain() {
-        guard !view.asking.isEmpty, !view.others.areAsked(at: context.now) else { return }
+        guard !view.asking.isEmpty, !view.others.hasPendingRequests(at: context.now) else { return }
         let asking = view.asking.filter { state.tickets[$0] != nil }.sorted(by: ranksHigher)
         view.asking = Set(asking.dropFirst(QueueState.retriesPerDecision))
         if !view.asking.isEmpty { view.retryAt = min(view.retryAt ?? .distantFuture, context.now + Self.pause) }
@@ -158,7 +158,7 @@ extension QueuedTicket {
     }
 
     /// When it has waited too long; nil: never. A call that was promised may be for the day after closing.
-    func lastMoment(_ overflow: Overflow) -> Instant? {
+    func flowOutTime(_ overflow: Overflow) -> Instant? {
         // A closing may move written messages to another queue, but never ends them.
         let isKept = !overflow.isMove && routing.line != nil && media.waitsForOpening
         let closing = overflow.flowsOutAtClosing && media != .callback && !isKept ? routing.closing : nil

@@ -11,51 +11,54 @@ extension QueueTurn {
         var receipt = state.receipt(.agent, queued, [candidate(agent, for: queued)])
         // What is granted may rank lower than what was bid; the agent chooses anew then.
         if !beaten.isEmpty { receipt.beaten = beaten.filter { state.rank(queued, for: agent.agent) < $0 } }
-        receipt.crew = crew(for: queued, asking: receipt.skills)
+        receipt.crew = agentCounts(for: queued, asking: receipt.skills)
         return receipt
     }
 
     /// Where an agent was sought for this ticket, and this one was chosen.
     func receipt(for queued: QueuedTicket, to chosen: AgentSnapshot) -> Receipt {
         let (now, roster) = (context.now, state.roster)
-        let isLastResort = view.shared.isSpokenFor(chosen.agent, queued.media)
+        let isLastResort = view.shared.isTentativelyReserved(chosen.agent, queued.media)
         var others = others(than: chosen, for: queued) { snapshot in
             !queued.excludes(snapshot.agent) && queued.admits(snapshot.agent, roster)
                 && view.bidWindow(of: snapshot.agent, at: now) == nil
-                && view.shared.isSpokenFor(snapshot.agent, queued.media) == isLastResort
+                && view.shared.isTentativelyReserved(snapshot.agent, queued.media) == isLastResort
         }
         // Format 23 cannot record the counts, so it lists only the candidates for whom they made no difference.
         if context.format < .v24, spreads(queued) { others.removeAll { $0.load.total != chosen.load.total } }
         var receipt = state.receipt(.interaction, queued, ([chosen] + others).map { candidate($0, for: queued) })
-        receipt.crew = crew(for: queued, asking: receipt.skills)
+        receipt.crew = agentCounts(for: queued, asking: receipt.skills)
         // Who was left to another queue counts as busy, as it will in a moment.
-        if !isLastResort { receipt.crew?.free -= UInt32(view.shared.countSpokenFor(queued.media, among: view.free)) }
+        if !isLastResort {
+            receipt.crew?.free -= UInt32(view.shared.countTentativelyReserved(queued.media, among: view.free))
+        }
         return receipt
     }
 
     /// From counts that are kept anyway, and a look at those whom the ticket excludes.
-    private func crew(for queued: QueuedTicket, asking skills: [SkillRequest]) -> Receipt.Crew {
-        var crew = Receipt.Crew(
-            agents: state.roster.agents.count, onQueue: view.crew.count, free: view.free.count,
+    private func agentCounts(for queued: QueuedTicket, asking skills: [SkillRequest]) -> Receipt.AgentCounts {
+        var counts = Receipt.AgentCounts(
+            agents: state.roster.agents.count, onQueue: view.onQueue.count, free: view.free.count,
             excluded: queued.exclusions.agents.keys.count { queued.excludes($0) && view.pool[$0] != nil },
             inLaterRings: queued.requirement.openings.map(state.roster.members(beyond:)) ?? 0)
         for request in skills {
-            crew.lacking[request.skill] = UInt32(clamping: view.pool.lack(request.skill, for: queued.media))
+            counts.lacking[request.skill] = UInt32(clamping: view.pool.lack(request.skill, for: queued.media))
         }
-        return crew
+        return counts
     }
 
     private func others(
-        than chosen: AgentSnapshot, for queued: QueuedTicket, where isAsked: (AgentSnapshot) -> Bool
+        than chosen: AgentSnapshot, for queued: QueuedTicket, where isEligible: (AgentSnapshot) -> Bool
     ) -> [AgentSnapshot] {
         let requirement = queued.requirement
         guard requirement.openings != nil else {
             let aimedAt = queued.aims.compactMap { $0.agent == chosen.agent ? nil : view.pool[$0.agent] }
-            return Array(aimedAt.filter { requirement.isFulfilled(by: $0) && isAsked($0) }.prefix(Receipt.othersListed))
+            return Array(
+                aimedAt.filter { requirement.isFulfilled(by: $0) && isEligible($0) }.prefix(Receipt.othersListed))
         }
         // Beyond its window the queue did not look.
         let limit = min(Receipt.othersListed, (state.settings.routing.candidateWindow ?? .max) - 1)
-        return view.pool.candidates(limit, for: requirement) { $0.agent != chosen.agent && isAsked($0) }
+        return view.pool.candidates(limit, for: requirement) { $0.agent != chosen.agent && isEligible($0) }
     }
 
     private func candidate(_ snapshot: AgentSnapshot, for queued: QueuedTicket) -> Receipt.Candidate {

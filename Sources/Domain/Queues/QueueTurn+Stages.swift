@@ -6,7 +6,7 @@ extension QueueTurn {
     /// - Parameter isRefused: the agent of a direct stage has just refused, which ends it.
     mutating func advance(_ ticket: Ticket, isRefused: Bool = false) {
         advanceWithin(ticket, isRefused: isRefused)
-        flowOutIfInVain(ticket)
+        flowOutIfUnservable(ticket)
     }
 
     /// The same, but it does not leave the queue for having nobody to wait for.
@@ -21,8 +21,8 @@ extension QueueTurn {
             listen(to: queued.aims)
             let isOver = queued.stageEnd(state.settings.routing).map { $0 <= queued.asOf } ?? false
             let isDirect = queued.progress.stage == .direct
-            let isInVain = !queued.isPatient && queued.aims.allSatisfy { view.isAway($0.agent) }
-            guard isOver || isRefused && isDirect || isInVain else { return }
+            let isUnservable = !queued.waitsWhileAway && queued.aims.allSatisfy { view.isAway($0.agent) }
+            guard isOver || isRefused && isDirect || isUnservable else { return }
             leaveStage(queued)
             isRefused = false
         }
@@ -33,7 +33,7 @@ extension QueueTurn {
         let (ticket, stage) = (queued.ticket, queued.progress.stage)
         if stage == .direct, let backup = rules.direct.backupQueue, backup != state.id {
             log(.staged(ticket, StageProgress(.leaving, since: context.now)))
-            return tell(ticket.conversation, .leaveQueue(ticket, .queue(backup)))
+            return send(to: ticket.conversation, .leaveQueue(ticket, .queue(backup)))
         }
         let next = StageProgress.Stage(after: stage, for: queued.routing.targets, rules)
         log(.staged(ticket, StageProgress(next, since: context.now)))
@@ -46,13 +46,13 @@ extension QueueTurn {
         for ticket in waiting { advanceWithin(ticket) }
         if let returned, !waiting.contains(returned) { waiting.append(returned) }
         // Where everybody leaves, they do so in their order, and come in elsewhere as they stood here.
-        desert()
-        for ticket in waiting { flowOutIfInVain(ticket) }
+        flowOutIfUnstaffed()
+        for ticket in waiting { flowOutIfUnservable(ticket) }
         for ticket in waiting.sorted(by: ranksHigher) { push(ticket) }
     }
 
     /// Whether the queue has something for this agent, now or later.
-    func isAsked(_ agent: AgentID) -> Bool { state.roster.agents.contains(agent) || state.line.aims(at: agent) }
+    func isRelevant(_ agent: AgentID) -> Bool { state.roster.agents.contains(agent) || state.line.aims(at: agent) }
 
     // MARK: who is no member
 

@@ -28,8 +28,8 @@ extension QueueTurn {
         else { return }
         let target = state.settings.answerTime(of: queued.rankedMedia)
         log(.counted(ticket, ContactCounts(answeredAfter: since - queued.entered, target: target)))
-        notice("queue.handedOver", ticket, agent: attempt.agent)
-        tell(attempt.agent, .tookOver(state.id, queued.media, alerted: since - attempt.offered))
+        publish("queue.handedOver", ticket, agent: attempt.agent)
+        send(to: attempt.agent, .tookOver(state.id, queued.media, alerted: since - attempt.offered))
     }
 
     /// Returns the settings of a deleted queue with the parts that its statistics still need.

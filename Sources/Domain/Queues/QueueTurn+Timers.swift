@@ -26,7 +26,7 @@ extension QueueTurn {
         for ticket in concerned {
             log(.timePassed(ticket))
             guard present == .scheduled else { continue }
-            noticeWaiting(ticket)
+            publishWaiting(ticket)
             noteArrival(ticket)
             view.newcomers.append(ticket)
         }
@@ -48,13 +48,13 @@ extension QueueTurn {
         switch queued.state {
         case .held(let attempt, _):
             view.drop(attempt.agent)
-            tell(attempt.agent, .free(ticket, attempt: attempt.number, .off))
+            send(to: attempt.agent, .free(ticket, attempt: attempt.number, .off))
             putBack(ticket, .withdrawn)
         case .alerting(let attempt, _) where queued.isSubscribed(by: attempt.agent):
             connect(ticket, attempt, parked: true)
         case .alerting(let attempt, _):
             view.lose(attempt.agent)
-            tell(attempt.agent, .free(ticket, attempt: attempt.number, .rona))
+            send(to: attempt.agent, .free(ticket, attempt: attempt.number, .rona))
             putBack(ticket, .unanswered)
         case .scheduled, .waiting, .connected: break
         }
@@ -69,6 +69,6 @@ extension QueueTurn {
         }
         askAgain()
         reconsiderNewcomers()
-        desert()
+        flowOutIfUnstaffed()
     }
 }

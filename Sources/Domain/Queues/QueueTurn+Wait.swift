@@ -13,7 +13,7 @@ extension QueueTurn {
     mutating func expectedWait(of ticket: Ticket) -> ExpectedWait? {
         guard let queued = state.tickets[ticket], queued.state != .scheduled else { return nil }
         guard queued.isInLine else { return ExpectedWait.none }
-        return expectedWait(queued.requirement, at: queued.lineKey, shares: able(queued))
+        return expectedWait(queued.requirement, at: queued.lineKey, shares: eligibleShares(queued))
     }
 
     /// Estimates the wait of an interaction of priority 0 that would arrive now.
@@ -31,7 +31,7 @@ extension QueueTurn {
 
     /// Stores the estimate of a new ticket, to compare it with the actual wait. Skips tickets whose agents would have to
     /// be examined one by one.
-    mutating func noteToldWait(_ ticket: Ticket) {
+    mutating func recordWaitEstimate(_ ticket: Ticket) {
         guard let queued = state.tickets[ticket], queued.isInLine, let skills = queued.askedOfAll, !queued.excludesAny,
             queued.requirement.openings?.groups.isEmpty == true, view.retryAt == nil || !isAwaited(queued)
         else { return }
@@ -114,12 +114,12 @@ extension QueueTurn {
     }
 
     /// The shares of time of those on queue who may be given it, sooner or later.
-    private func able(_ queued: QueuedTicket) -> Int {
+    private func eligibleShares(_ queued: QueuedTicket) -> Int {
         let skills = queued.requirement.skills
         let isForMembers = queued.askedOfAll != nil && queued.requirement.openings?.groups.isEmpty ?? false
         if isForMembers, !queued.excludesAny { return present(with: skills) }
         var shares = 0
-        for (agent, held) in view.crew
+        for (agent, held) in view.onQueue
         where !queued.excludes(agent) && queued.admits(agent, state.roster) && held.satisfies(skills) {
             shares += view.share(of: agent)
         }
@@ -142,6 +142,6 @@ extension QueueState {
         let wait = ExpectedWait(
             position: position, mean: handle / (Double(shares) / Double(TimeShares.whole)),
             variation: shares != TimeShares.whole || !isKnown ? 1 : recent?.variation ?? 1)
-        return figures.told[media]?.corrected(wait) ?? wait
+        return figures.calibrations[media]?.corrected(wait) ?? wait
     }
 }

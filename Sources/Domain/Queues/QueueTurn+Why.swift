@@ -17,7 +17,7 @@ extension QueueTurn {
         for agent in openings == nil ? Set(queued.aims.map(\.agent)) : state.roster.agents {
             let obstacle = obstacle(of: agent, for: queued)
             why.obstacles[obstacle, default: 0] += 1
-            guard obstacle == .unskilled, let held = view.crew[agent] else { continue }
+            guard obstacle == .unskilled, let held = view.onQueue[agent] else { continue }
             for request in queued.requirement.skills where !held.satisfies([request]) {
                 why.lacking[request.skill, default: 0] += 1
             }
@@ -27,7 +27,7 @@ extension QueueTurn {
 
     private func obstacle(of agent: AgentID, for queued: QueuedTicket) -> WhyWaiting.Obstacle {
         if view.isAway(agent) { return .away }
-        guard let held = view.crew[agent] else { return .unheard }
+        guard let held = view.onQueue[agent] else { return .unheard }
         if queued.excludes(agent) || queued.isResting { return .excluded }
         if !queued.admits(agent, state.roster) { return .notYetOpen }
         if !held.satisfies(queued.requirement.skills) { return .unskilled }
@@ -56,7 +56,7 @@ extension QueueState {
         if old.skills != new.skills { changes.append(.asksLess) }
         if queued.exclusions != after.exclusions { changes.append(.exclusionEnds) }
         if queued.isOutOfHours != after.isOutOfHours { changes.append(.callableHours) }
-        if let overflow = settings.overflow, queued.mayFlowOut(by: overflow), let end = queued.lastMoment(overflow),
+        if let overflow = settings.overflow, queued.mayFlowOut(by: overflow), let end = queued.flowOutTime(overflow),
             end <= time
         {
             changes.append(.flowsOut)

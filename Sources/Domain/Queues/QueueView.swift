@@ -4,15 +4,15 @@ internal import Primitives
 public struct QueueView: Sendable, Equatable {
     /// Those with free capacity, by their last word.
     private(set) var pool = CandidatePool()
-    private var heard: [AgentID: Announcement] = [:]
+    private var announcements: [AgentID: Announcement] = [:]
     /// An agent who has just got free is bid to by all its queues, and pushed to by none: a push that comes before another
     /// queue's higher bid would pass it (promise 4).
     private var fresh: [AgentID: BidWindow] = [:]
     /// Those who said that they are not there: off queue, or not responding.
     private var away: Set<AgentID> = []
     /// Those who are there, for what can be said of waits; and the members among them.
-    private(set) var crew: [AgentID: [HeldSkill]] = [:]
-    @Boxed var members = Crew()
+    private(set) var onQueue: [AgentID: [HeldSkill]] = [:]
+    @Boxed var members = SkillIndex()
     var arrivals = ArrivalRates()
     /// The shares of time of those who are there, where they are not whole.
     private var shares: [AgentID: Int] = [:]
@@ -77,20 +77,20 @@ public struct QueueView: Sendable, Equatable {
     /// Takes an agent's word unless a newer one is known.
     /// - Parameter window: for how long other queues may bid to an agent who can take more than it could.
     /// - Returns: whether the agent now stands in the view.
-    mutating func hear(_ snapshot: AgentSnapshot, isMember: Bool, window: TimeSpan, at now: Instant) -> Bool {
-        let known = heard[snapshot.agent]
+    mutating func record(_ snapshot: AgentSnapshot, isMember: Bool, window: TimeSpan, at now: Instant) -> Bool {
+        let known = announcements[snapshot.agent]
         if let known, known.sequence >= snapshot.sequence { return false }
         let listing =
             snapshot.isAvailable ? Listing(skills: snapshot.skills, share: snapshot.timeShare, isMember: isMember) : nil
-        heard[snapshot.agent] = Announcement(sequence: snapshot.sequence, listing: listing)
-        hearReservation(snapshot)
-        shared.hear(snapshot)
+        announcements[snapshot.agent] = Announcement(sequence: snapshot.sequence, listing: listing)
+        recordReservation(snapshot)
+        shared.record(snapshot)
         if !snapshot.isAvailable {
             away.insert(snapshot.agent)
-            goes(snapshot.agent)
+            unlist(snapshot.agent)
         } else if listing != known?.listing {
             if !away.isEmpty { away.remove(snapshot.agent) }
-            crew[snapshot.agent] = snapshot.skills
+            onQueue[snapshot.agent] = snapshot.skills
             shares[snapshot.agent] = snapshot.timeShare == TimeShares.whole ? nil : snapshot.timeShare
             if isMember { members.enter(snapshot.agent, snapshot.skills, share: snapshot.timeShare) }
         }
@@ -108,7 +108,7 @@ public struct QueueView: Sendable, Equatable {
         return true
     }
 
-    private mutating func hearReservation(_ snapshot: AgentSnapshot) {
+    private mutating func recordReservation(_ snapshot: AgentSnapshot) {
         guard let alone = snapshot.roomAlone else {
             if !reserving.isEmpty { reserving[snapshot.agent] = nil }
             return
@@ -119,8 +119,10 @@ public struct QueueView: Sendable, Equatable {
     }
 
     /// Another queue pushes to this agent; too late to matter where the agent has said something newer since.
-    mutating func speakFor(_ agent: AgentID, _ media: MediaType, on sequence: Instant) {
-        if let last = heard[agent], last.sequence <= sequence { shared.speakFor(agent, media, on: sequence) }
+    mutating func reserveTentatively(_ agent: AgentID, _ media: MediaType, on sequence: Instant) {
+        if let last = announcements[agent], last.sequence <= sequence {
+            shared.reserveTentatively(agent, media, on: sequence)
+        }
     }
 
     /// Candidates for this medium stand in the order that the queue's rules prefer.
@@ -152,21 +154,21 @@ public struct QueueView: Sendable, Equatable {
     /// The agent does not answer, or has gone: it will say so itself.
     mutating func lose(_ agent: AgentID) {
         pool.leave(agent)
-        goes(agent)
+        unlist(agent)
         away.insert(agent)
     }
 
-    private mutating func goes(_ agent: AgentID) {
-        heard[agent]?.listing = nil
-        crew[agent] = nil
+    private mutating func unlist(_ agent: AgentID) {
+        announcements[agent]?.listing = nil
+        onQueue[agent] = nil
         shares[agent] = nil
         members.leave(agent)
     }
 
     /// The queue has other members than before.
     mutating func follow(_ roster: Roster) {
-        members = Crew()
-        for (agent, skills) in crew where roster.members[agent] != nil {
+        members = SkillIndex()
+        for (agent, skills) in onQueue where roster.members[agent] != nil {
             members.enter(agent, skills, share: share(of: agent))
         }
     }
@@ -174,7 +176,7 @@ public struct QueueView: Sendable, Equatable {
     /// Thousandths of this agent's time that go to this queue.
     func share(of agent: AgentID) -> Int { shares[agent] ?? TimeShares.whole }
 
-    func hasHeard(_ agent: AgentID) -> Bool { heard[agent] != nil }
+    func hasSnapshot(of agent: AgentID) -> Bool { announcements[agent] != nil }
 
     /// Whether this agent is known not to be there; who was not heard may be.
     func isAway(_ agent: AgentID) -> Bool { away.contains(agent) }
@@ -188,15 +190,15 @@ public struct QueueView: Sendable, Equatable {
 
     /// Forgets agents altogether: who is not asked any more, or a recovered one, which may count its time anew.
     mutating func forget(where gone: (AgentID) -> Bool) {
-        forget(away.union(heard.keys).filter(gone))
+        forget(away.union(announcements.keys).filter(gone))
     }
 
     private mutating func forget(_ agents: Set<AgentID>) {
         for agent in agents {
             pool.forget(agent)
             shared.forget(agent)
-            goes(agent)
-            (heard[agent], fresh[agent], reserving[agent], tentativeBids[agent]) = (nil, nil, nil, nil)
+            unlist(agent)
+            (announcements[agent], fresh[agent], reserving[agent], tentativeBids[agent]) = (nil, nil, nil, nil)
             away.remove(agent)
         }
     }

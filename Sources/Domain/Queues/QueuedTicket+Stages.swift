@@ -16,7 +16,7 @@ extension QueuedTicket {
         let isOpenLater = roster.delays.last.map { asOf - waitingSince < $0 } ?? false
         isPartlyClosed = openings != nil ? isOpenLater : aims.contains { !$0.isOpen }
         // A limit that was set when it had waited longer holds at once.
-        let limit = settings.overflow.flatMap { mayFlowOut(by: $0) ? lastMoment($0) : nil }
+        let limit = settings.overflow.flatMap { mayFlowOut(by: $0) ? flowOutTime($0) : nil }
             .map { max($0, asOf + .microseconds(1)) }
         let others = [limit, followHours(settings.callableHours)].compactMap(\.self)
         nextRule = (ruleTimes(rules, roster) + others).filter { $0 > asOf }.min()
@@ -65,7 +65,7 @@ extension QueuedTicket {
     }
 
     /// Whether it waits for one agent, there or not.
-    var isPatient: Bool { progress.stage == .direct && routing.targets.patience != nil }
+    var waitsWhileAway: Bool { progress.stage == .direct && routing.targets.patience != nil }
 
     /// Whether an offer that this agent declines or misses is parked with the agent.
     func isSubscribed(by agent: AgentID) -> Bool { role == .owner && routing.targets.subscriber == agent }

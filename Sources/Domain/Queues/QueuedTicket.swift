@@ -59,7 +59,7 @@ public struct QueuedTicket: Sendable, Equatable {
     public internal(set) var exclusions: Exclusions
     public internal(set) var state: State = .waiting
     /// What was to be said of its wait when it came; nil where it had none, or nobody could tell.
-    var told: ExpectedWait?
+    var waitEstimate: ExpectedWait?
     /// k of the last attempt; counted up, never reused.
     public internal(set) var lastAttempt: UInt32 = 0
     /// How earlier attempts ended, oldest first, at most ``finishedLimit``.

@@ -23,7 +23,7 @@ extension QueueState {
 
     /// As an agent compares it with what other queues have for it.
     func rank(_ queued: QueuedTicket, for agent: AgentID) -> Rank {
-        queued.rank.told(inOrder: roster.members[agent]?.queueOrder ?? 0)
+        queued.rank.withQueueOrder(roster.members[agent]?.queueOrder ?? 0)
     }
 }
 

@@ -16,7 +16,7 @@ struct SharedAgents: Sendable, Equatable {
         let media: MediaType
 
         /// Other media may interrupt it, or go beside it.
-        func keepsAway(_ other: MediaType) -> Bool { other == media || media.ringsAlone }
+        func blocks(_ other: MediaType) -> Bool { other == media || media.ringsAlone }
     }
 
     func queues(of agent: AgentID) -> [QueueID] { queues[agent] ?? [] }
@@ -25,21 +25,21 @@ struct SharedAgents: Sendable, Equatable {
         if known != queues(of: agent) { queues[agent] = known.isEmpty ? nil : known }
     }
 
-    func isSpokenFor(_ agent: AgentID, _ media: MediaType) -> Bool {
-        !pushes.isEmpty && pushes[agent]?.keepsAway(media) ?? false
+    func isTentativelyReserved(_ agent: AgentID, _ media: MediaType) -> Bool {
+        !pushes.isEmpty && pushes[agent]?.blocks(media) ?? false
     }
 
     /// How many of those who seem free are spoken for.
-    func countSpokenFor(_ media: MediaType, among free: [AgentID: AgentSnapshot]) -> Int {
-        pushes.count { $0.value.keepsAway(media) && free[$0.key] != nil }
+    func countTentativelyReserved(_ media: MediaType, among free: [AgentID: AgentSnapshot]) -> Int {
+        pushes.count { $0.value.blocks(media) && free[$0.key] != nil }
     }
 
-    mutating func speakFor(_ agent: AgentID, _ media: MediaType, on sequence: Instant) {
+    mutating func reserveTentatively(_ agent: AgentID, _ media: MediaType, on sequence: Instant) {
         if sequence >= pushes[agent]?.sequence ?? sequence { pushes[agent] = Push(sequence: sequence, media: media) }
     }
 
     /// Whatever has become of a push, a later word of the agent counts more; there is one every two seconds.
-    mutating func hear(_ snapshot: AgentSnapshot) {
+    mutating func record(_ snapshot: AgentSnapshot) {
         guard !pushes.isEmpty, let push = pushes[snapshot.agent], push.sequence < snapshot.sequence else { return }
         pushes[snapshot.agent] = nil
     }

@@ -109,7 +109,7 @@ import Testing
         let said = agent.give(.setPresence(.available, onQueue: true))
         #expect(agent.state.utilization.labels.count == 200 && said.reply == .done)
         let room = agent.state.room
-        #expect(try Room(decoding: room.encoded) == room)
+        #expect(try RemainingCapacity(decoding: room.encoded) == room)
     }
 
     @Test func `what comes after an interrupted contact counts as what it is`() {

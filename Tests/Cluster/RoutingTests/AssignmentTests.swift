@@ -90,10 +90,10 @@ import Testing
         agent.give(.left(session: 1))
         agent.wait(ProtocolTiming.reannouncement * 20)
         agent.give(.due)
-        #expect(agent.state.reach != .connected)
+        #expect(agent.state.connectionState != .connected)
         #expect(agent.give(.reserve(chosen(agent, .forced))).refusals == [Ticket("c9")])
         // Whoever takes work is.
         agent.reserved(chosen(agent, .taken))
-        #expect(agent.state.reach == .connected)
+        #expect(agent.state.connectionState == .connected)
     }
 }

@@ -52,7 +52,8 @@ extension Bench<QueueState> {
         _ agent: String, free: [MediaType: Int] = [.chat: 1], skills: [HeldSkill] = [], idle: Int64 = 0
     ) -> AgentSnapshot {
         AgentSnapshot(
-            agent: AgentID(agent), sequence: now, isAvailable: true, room: Room(media: PerMedia { free[$0] ?? 0 }),
+            agent: AgentID(agent), sequence: now, isAvailable: true,
+            room: RemainingCapacity(media: PerMedia { free[$0] ?? 0 }),
             skills: skills,
             idleSince: Instant(microseconds: idle))
     }

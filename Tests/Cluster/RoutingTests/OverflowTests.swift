@@ -22,7 +22,7 @@ import Testing
         return overflow
     }
 
-    private func leaves(_ key: String, _ way: WayOut = .queue(QueueID("help"))) -> To<ConversationCommand> {
+    private func leaves(_ key: String, _ way: OverflowAction = .queue(QueueID("help"))) -> To<ConversationCommand> {
         To(key, .leaveQueue(Ticket(key), way))
     }
 
@@ -223,7 +223,7 @@ import Testing
     // MARK: into a callback, or a message
 
     /// What becomes of a caller whom its queue lets go.
-    private func overflowing(_ way: WayOut, phone: String? = "+49 (30) 123456") -> ConversationState {
+    private func overflowing(_ way: OverflowAction, phone: String? = "+49 (30) 123456") -> ConversationState {
         var bench = Bench<ConversationState>("c1")
         let customer = phone.map { [Attribute("phone", $0)] } ?? []
         bench.give(.create(NewConversation(queue: help, media: .voice, customer: customer)))

@@ -13,7 +13,7 @@ enum Samples {
         customer: zoe, agentMessage: "Gold", afterContactWork: .mandatoryTimed(.seconds(30)), alert: .seconds(30))
     static let bid = Bid(queue: sales, ticket: ticket, rank: rank, media: .email)
     static let snapshot = AgentSnapshot(
-        agent: ann, sequence: time, isAvailable: true, room: Room(media: PerMedia { Int($0.rawValue) }),
+        agent: ann, sequence: time, isAvailable: true, room: RemainingCapacity(media: PerMedia { Int($0.rawValue) }),
         skills: [HeldSkill(skill: "english", level: 42), HeldSkill(skill: "orders")], idleSince: time)
     /// With weights and labels.
     static var weighed: AgentSnapshot {
@@ -211,8 +211,8 @@ enum Samples {
         counts.otherExits = -1
         return counts
     }
-    static let told: ToldWaits = {
-        var told = ToldWaits()
+    static let told: WaitEstimateCalibration = {
+        var told = WaitEstimateCalibration()
         told.ended(wait, after: .seconds(1))
         return told
     }()

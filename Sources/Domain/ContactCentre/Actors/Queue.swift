@@ -95,7 +95,7 @@ public distributed actor Queue: EntityActor {
     /// Estimates the wait of a new interaction, and reports how accurate earlier estimates were.
     public distributed func expectedWait(
         for media: MediaType, skills: [SkillRequest]
-    ) async throws -> (wait: ExpectedWait?, accuracy: ToldWaits?) {
+    ) async throws -> (wait: ExpectedWait?, accuracy: WaitEstimateCalibration?) {
         guard case .wait(let wait, let accuracy) = try await send(.expectedWait(media, skills)) else {
             throw CallError.unexpectedReply
         }

@@ -29,7 +29,7 @@ struct CandidatePool: Sendable, Equatable {
         var spreads = true
     }
 
-    private struct Place: Sendable, Comparable {
+    private struct Entry: Sendable, Comparable {
         /// The lower, the better.
         let cost: Double
         /// The number of interactions that the agent has; 0 unless the queue spreads work.
@@ -39,27 +39,27 @@ struct CandidatePool: Sendable, Equatable {
         /// Among ``seated``; says nothing about the order.
         let seat: Int
 
-        static func == (left: Place, right: Place) -> Bool {
+        static func == (left: Entry, right: Entry) -> Bool {
             left.cost == right.cost && left.assigned == right.assigned && left.idleSince == right.idleSince
                 && left.agent == right.agent
         }
 
-        static func < (left: Place, right: Place) -> Bool {
+        static func < (left: Entry, right: Entry) -> Bool {
             if left.cost != right.cost { return left.cost < right.cost }
             return left.winsTie(with: right)
         }
 
-        func winsTie(with other: Place) -> Bool {
+        func winsTie(with other: Entry) -> Bool {
             assigned != other.assigned ? assigned < other.assigned : isLongerIdle(than: other)
         }
 
-        func isLongerIdle(than other: Place) -> Bool {
+        func isLongerIdle(than other: Entry) -> Bool {
             idleSince != other.idleSince ? idleSince < other.idleSince : agent < other.agent
         }
     }
 
     /// Whose places a list holds: all, or the holders of a skill.
-    private struct Listed: Sendable, Hashable {
+    private struct ListKey: Sendable, Hashable {
         let media: MediaType?
         let skill: String?
 
@@ -70,9 +70,9 @@ struct CandidatePool: Sendable, Equatable {
     /// Those that have lists of their own; nil stands for all.
     private var media: Set<MediaType?> = [nil]
     private(set) var agents: [AgentID: AgentSnapshot] = [:]
-    private var lists: [Listed: TreeSet<Place>] = [:]
+    private var lists: [ListKey: TreeSet<Entry>] = [:]
     /// All who ever had room, until they are forgotten.
-    @Boxed private var seated = Crew()
+    @Boxed private var skillIndex = SkillIndex()
 
     subscript(agent: AgentID) -> AgentSnapshot? { agents[agent] }
 
@@ -104,17 +104,17 @@ struct CandidatePool: Sendable, Equatable {
     /// As if it had never been there.
     mutating func forget(_ agent: AgentID) {
         leave(agent)
-        seated.leave(agent)
+        skillIndex.leave(agent)
     }
 
     private mutating func enlist(_ snapshot: AgentSnapshot) {
-        let seat = seated.enter(snapshot.agent, snapshot.skills)
+        let seat = skillIndex.enter(snapshot.agent, snapshot.skills)
         for media in media {
             let amongAll = place(of: snapshot, media, seat: seat)
-            lists[Listed(media: media, skill: nil), default: TreeSet()].insert(amongAll)
+            lists[ListKey(media: media, skill: nil), default: TreeSet()].insert(amongAll)
             for held in snapshot.skills {
                 let place = place(of: snapshot, media, in: held, seat: seat)
-                lists[Listed(media: media, skill: held.skill), default: TreeSet()].insert(place)
+                lists[ListKey(media: media, skill: held.skill), default: TreeSet()].insert(place)
             }
         }
     }
@@ -122,36 +122,36 @@ struct CandidatePool: Sendable, Equatable {
     private mutating func unlist(_ snapshot: AgentSnapshot) {
         for media in media {
             let amongAll = place(of: snapshot, media)
-            lists[Listed(media: media, skill: nil)]?.remove(amongAll)
+            lists[ListKey(media: media, skill: nil)]?.remove(amongAll)
             for held in snapshot.skills {
                 let place = place(of: snapshot, media, in: held)
-                lists[Listed(media: media, skill: held.skill)]?.remove(place)
+                lists[ListKey(media: media, skill: held.skill)]?.remove(place)
             }
         }
     }
 
     private func place(
         of snapshot: AgentSnapshot, _ media: MediaType?, in held: HeldSkill? = nil, seat: Int = 0
-    ) -> Place {
+    ) -> Entry {
         let cost =
             switch order.merit {
             case .none: 0.0
             case .load: media.map { snapshot.share(of: $0) } ?? 0
             case .level: -Double(held?.level ?? 0)
             }
-        return Place(
+        return Entry(
             cost: cost, assigned: order.spreads ? snapshot.load.total : 0,
             idleSince: snapshot.idleSince(by: order.clock), agent: snapshot.agent, seat: seat)
     }
 
     /// The list to look through for a requirement; nil where nobody fulfils it.
-    private func shortestList(for requirement: Requirement) -> (places: TreeSet<Place>, others: Double)? {
+    private func shortestList(for requirement: Requirement) -> (places: TreeSet<Entry>, others: Double)? {
         let media = order.merit == .load ? requirement.media : nil
-        guard var shortest = lists[Listed(media: media, skill: nil)] else { return nil }
+        guard var shortest = lists[ListKey(media: media, skill: nil)] else { return nil }
         // What skills beside that of the list may still add to a candidate's merit.
         var (isAll, most, own) = (true, 0.0, 0.0)
         for request in requirement.skills {
-            guard let holders = lists[Listed(media: media, skill: request.skill)], let first = holders.first else {
+            guard let holders = lists[ListKey(media: media, skill: request.skill)], let first = holders.first else {
                 return nil
             }
             most -= first.cost
@@ -162,14 +162,14 @@ struct CandidatePool: Sendable, Equatable {
 
     /// Who has the skills, with or without room; nil where everybody has. Most of a long list may lack one of them, and each look at
     /// an agent costs far more than one at its seat.
-    private func skilled(for requirement: Requirement) -> Crew.Seats? {
-        requirement.skills.isEmpty ? nil : seated.seats(with: requirement.skills)
+    private func skilled(for requirement: Requirement) -> SkillIndex.Seats? {
+        requirement.skills.isEmpty ? nil : skillIndex.seats(with: requirement.skills)
     }
 
     /// Whom a method of evaluation chooses of those who fulfil a requirement and whom `isAsked` admits (routing-semantics 3).
     /// - Precondition: the pool follows these rules.
     func best(
-        for requirement: Requirement, by rules: RoutingRules, where isAsked: (AgentSnapshot) -> Bool
+        for requirement: Requirement, by rules: RoutingRules, where isEligible: (AgentSnapshot) -> Bool
     ) -> AgentSnapshot? {
         guard let list = shortestList(for: requirement) else { return nil }
         let skilled = skilled(for: requirement)
@@ -177,7 +177,7 @@ struct CandidatePool: Sendable, Equatable {
         _ = list.places.first { place in
             if choice.isMade(before: place) { return true }
             guard skilled?.contains(place.seat) ?? true else { return false }
-            guard let snapshot = agents[place.agent], requirement.isFulfilled(by: snapshot), isAsked(snapshot) else {
+            guard let snapshot = agents[place.agent], requirement.isFulfilled(by: snapshot), isEligible(snapshot) else {
                 return false
             }
             choice.look(at: snapshot, place)
@@ -188,7 +188,7 @@ struct CandidatePool: Sendable, Equatable {
 
     /// The first of those among whom ``best(for:by:where:)`` chose, for its receipt: a few, after a few looks.
     func candidates(
-        _ limit: Int, for requirement: Requirement, where isAsked: (AgentSnapshot) -> Bool
+        _ limit: Int, for requirement: Requirement, where isEligible: (AgentSnapshot) -> Bool
     ) -> [AgentSnapshot] {
         guard limit > 0, let list = shortestList(for: requirement) else { return [] }
         let skilled = skilled(for: requirement)
@@ -196,7 +196,9 @@ struct CandidatePool: Sendable, Equatable {
         _ = list.places.first { place in
             looks += 1
             let isSkilled = skilled?.contains(place.seat) ?? true
-            if isSkilled, let snapshot = agents[place.agent], requirement.isFulfilled(by: snapshot), isAsked(snapshot) {
+            if isSkilled, let snapshot = agents[place.agent], requirement.isFulfilled(by: snapshot),
+                isEligible(snapshot)
+            {
                 found.append(snapshot)
             }
             return found.count == limit || looks == limit * 4
@@ -208,16 +210,16 @@ struct CandidatePool: Sendable, Equatable {
     /// - Precondition: the pool follows the rules of the queue for this medium.
     func lack(_ skill: String, for media: MediaType) -> Int {
         let media = order.merit == .load ? media : nil
-        return agents.count - (lists[Listed(media: media, skill: skill)]?.count ?? 0)
+        return agents.count - (lists[ListKey(media: media, skill: skill)]?.count ?? 0)
     }
 
     /// The highest score of those who are aimed at, fulfil a requirement and whom `isAsked` admits; equal: the longest idle.
     func best(
-        of aims: [QueuedTicket.Aim], for requirement: Requirement, where isAsked: (AgentSnapshot) -> Bool
+        of aims: [QueuedTicket.Aim], for requirement: Requirement, where isEligible: (AgentSnapshot) -> Bool
     ) -> AgentSnapshot? {
-        var best: (score: Int, place: Place)?
+        var best: (score: Int, place: Entry)?
         for aim in aims {
-            guard let snapshot = agents[aim.agent], requirement.isFulfilled(by: snapshot), isAsked(snapshot) else {
+            guard let snapshot = agents[aim.agent], requirement.isFulfilled(by: snapshot), isEligible(snapshot) else {
                 continue
             }
             let place = place(of: snapshot, nil)
@@ -237,7 +239,7 @@ struct CandidatePool: Sendable, Equatable {
         private let window: Int
         private let others: Double
         private var seen = 0
-        private(set) var best: (snapshot: AgentSnapshot, merit: Double, place: Place)?
+        private(set) var best: (snapshot: AgentSnapshot, merit: Double, place: Entry)?
 
         /// - Parameter others: the most that the skills beside that of the list add to a merit.
         init(_ requirement: Requirement, _ rules: RoutingRules, others: Double) {
@@ -248,7 +250,7 @@ struct CandidatePool: Sendable, Equatable {
         }
 
         /// Whether neither this place nor a later one can be better.
-        func isMade(before place: Place) -> Bool {
+        func isMade(before place: Entry) -> Bool {
             guard let best else { return false }
             if seen >= window { return true }
             // Only lists by level bound what follows, and in that of a single skill the longest idle comes first.
@@ -257,7 +259,7 @@ struct CandidatePool: Sendable, Equatable {
             return most < best.merit || most == best.merit && skills.count == 1
         }
 
-        mutating func look(at snapshot: AgentSnapshot, _ place: Place) {
+        mutating func look(at snapshot: AgentSnapshot, _ place: Entry) {
             seen += 1
             let merit = merit(of: snapshot)
             if let best, merit < best.merit || merit == best.merit && !place.winsTie(with: best.place) { return }

@@ -227,7 +227,7 @@ extension CascadeStep {
     }
 }
 
-extension WayOut {
+extension OverflowAction {
     public func encode(into writer: inout ByteWriter) {
         switch self {
         case .queue(let value0):

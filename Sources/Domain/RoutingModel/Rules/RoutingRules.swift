@@ -158,7 +158,7 @@ public struct CascadeStep: Sendable, Equatable, WireValue {  // wire: since=23
 }
 
 /// Where an interaction goes that its queue lets go of.
-public enum WayOut: Sendable, Equatable, WireValue {  // wire: since=23
+public enum OverflowAction: Sendable, Equatable, WireValue {  // wire: since=23 label="way out"
     case queue(QueueID)  // wire: tag=0
     /// Its customer is called back. `boost` is added to the priority.
     case callback(boost: Int32)  // wire: tag=1

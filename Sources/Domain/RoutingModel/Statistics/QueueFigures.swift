@@ -20,7 +20,7 @@ public struct QueueFigures: Sendable, Equatable, WireValue {
     /// What expected waits are told from.
     package private(set) var handling: [MediaType: RecentHandling] = [:]
     /// How good they were.
-    public private(set) var told: [MediaType: ToldWaits] = [:]
+    public private(set) var calibrations: [MediaType: WaitEstimateCalibration] = [:]
 
     public static let shortAbandon = TimeSpan.seconds(5)
 
@@ -44,8 +44,8 @@ public struct QueueFigures: Sendable, Equatable, WireValue {
         handling[work.media, default: RecentHandling()].add(work.times.total, at: time)
     }
 
-    package mutating func ended(_ told: ExpectedWait, _ media: MediaType, after wait: TimeSpan) {
-        self.told[media, default: ToldWaits()].ended(told, after: wait)
+    package mutating func ended(_ estimate: ExpectedWait, _ media: MediaType, after wait: TimeSpan) {
+        calibrations[media, default: WaitEstimateCalibration()].ended(estimate, after: wait)
     }
 
     /// A code that came when the work was done with; or, with `before`, another one for work that counts under that.
@@ -83,8 +83,8 @@ public struct QueueFigures: Sendable, Equatable, WireValue {
             writer.write(media)
             writer.write(recent)
         }
-        writer.writeCount(told.count)
-        for (media, waits) in told.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
+        writer.writeCount(calibrations.count)
+        for (media, waits) in calibrations.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
             writer.write(media)
             writer.write(waits)
         }
@@ -98,7 +98,7 @@ public struct QueueFigures: Sendable, Equatable, WireValue {
         }
         for _ in 0..<(try reader.readCount(each: 20, limit: MediaType.allCases.count)) {
             let media = try reader.read(MediaType.self)
-            told[media] = try reader.read()
+            calibrations[media] = try reader.read()
         }
     }
 }

@@ -12,7 +12,7 @@ public struct Exclusions: Sendable, Equatable, WireValue {
     /// How long an agent who declined or gave away is not asked again.
     public static let length = TimeSpan.seconds(30)
     /// Refusals after which supervisors are told, and the gap until the next offer doubles with each.
-    package static let patience: UInt32 = 5
+    package static let refusalLimit: UInt32 = 5
     private static let longestGap = TimeSpan.seconds(300)
     private static let agentLimit = 10_000
 
@@ -27,8 +27,8 @@ public struct Exclusions: Sendable, Equatable, WireValue {
     /// An offer was declined or not answered.
     package mutating func refused(at time: Instant) {
         refusals += 1
-        guard refusals >= Self.patience else { return }
-        let doublings = min(refusals - Self.patience + 1, 8)
+        guard refusals >= Self.refusalLimit else { return }
+        let doublings = min(refusals - Self.refusalLimit + 1, 8)
         retryAt = time + min(Self.longestGap, Self.length * (1 << Int64(doublings)))
     }
 

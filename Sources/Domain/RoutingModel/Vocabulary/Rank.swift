@@ -48,7 +48,7 @@ public struct Rank: Sendable, Hashable, Comparable, WireValue {
     }
 
     /// The same for an agent to whom the queue has this place among others.
-    package func told(inOrder queueOrder: Int) -> Rank {
+    package func withQueueOrder(_ queueOrder: Int) -> Rank {
         var rank = self
         rank.queueOrder = Int32(clamping: queueOrder)
         return rank
@@ -75,10 +75,10 @@ public struct Rank: Sendable, Hashable, Comparable, WireValue {
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
-        let form = try reader.read(UInt8.self)
-        guard form < 4 else { throw .unknownTag("rank", Int(form)) }
-        isStrict = form & 1 != 0
-        if form & 2 != 0 { queueOrder = Int32(clamping: try reader.readSigned()) }
+        let flags = try reader.read(UInt8.self)
+        guard flags < 4 else { throw .unknownTag("rank", Int(flags)) }
+        isStrict = flags & 1 != 0
+        if flags & 2 != 0 { queueOrder = Int32(clamping: try reader.readSigned()) }
         key = try reader.read(Int64.self)
         since = try reader.readInstant()
         queue = try reader.read(QueueID.self)

@@ -80,7 +80,7 @@ extension Receipt: WireValue {
     }
 }
 
-extension Receipt.Crew: WireValue {
+extension Receipt.AgentCounts: WireValue {
     public func encode(into writer: inout ByteWriter) {
         writer.writeVariable(UInt64(agents))
         writer.writeVariable(UInt64(onQueue))

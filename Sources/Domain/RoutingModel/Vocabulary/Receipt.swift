@@ -34,7 +34,7 @@ public struct Receipt: Sendable, Equatable {
     }
 
     /// Whom the queue knew of.
-    public struct Crew: Sendable, Equatable {
+    public struct AgentCounts: Sendable, Equatable {
         /// Members, and those of groups that a rule may open.
         public var agents: UInt32
         public var onQueue: UInt32
@@ -93,13 +93,13 @@ public struct Receipt: Sendable, Equatable {
     /// Who was chosen, then a few of the others.
     public var candidates: [Candidate]
     /// Where the queue chose; nil where somebody else did.
-    public var crew: Crew?
+    public var crew: AgentCounts?
 
     public init(
         _ cause: Cause, settings: QueueSettings, priority: Int32, waitingSince: Instant, key: Int64,
         nextKey: Int64? = nil, position: Int? = nil, waiting: Int = 0, stage: StageProgress.Stage, ring: Int? = nil,
         preferred: [PreferredAgent] = [], groups: [String] = [], skills: [SkillRequest] = [],
-        candidates: [Candidate] = [], crew: Crew? = nil
+        candidates: [Candidate] = [], crew: AgentCounts? = nil
     ) {
         self.cause = cause
         (version, ordering, evaluation) = (settings.version, settings.rank.ordering, settings.routing.evaluation)

@@ -27,13 +27,13 @@ package struct Capacity: Sendable {
         if slot.interruptedBy.isEmpty { weight += weight(media, slot.label) }
         switch slot.state {
         // While a call rings nothing else may.
-        case .awarded, .reserved: closed.formUnion(media.ringsAlone ? .all : keptAway(by: media))
-        case .connected: closed.formUnion(keptAway(by: media))
+        case .awarded, .reserved: closed.formUnion(media.ringsAlone ? .all : blocked(by: media))
+        case .connected: closed.formUnion(blocked(by: media))
         case .wrapUp: if utilization[media].afterContactWorkBlocksAll { (closed, isBlocked) = (.all, true) }
         }
     }
 
-    private func keptAway(by media: MediaType) -> MediaSet {
+    private func blocked(by media: MediaType) -> MediaSet {
         MediaSet.all.subtracting(utilization[media].mayBeInterruptedBy).subtracting([media])
     }
 
@@ -45,21 +45,21 @@ package struct Capacity: Sendable {
     package func free(_ media: MediaType, _ label: String? = nil) -> Int {
         if closed.contains(media) { return 0 }
         if utilization.mode == .weighted {
-            return Room.Weights.count(weight(media, label), in: utilization.capacity - weight)
+            return RemainingCapacity.Weights.count(weight(media, label), in: utilization.capacity - weight)
         }
         let free = max(0, utilization[media].maximum - count[media])
         guard let label, let most = utilization.labels[label]?.maximum else { return free }
         return min(free, max(0, most - labels[label, default: 0]))
     }
 
-    private var weights: Room.Weights {
-        Room.Weights(
+    private var weights: RemainingCapacity.Weights {
+        RemainingCapacity.Weights(
             inHand: weight, capacity: utilization.capacity, media: MediaType.allCases.map { utilization[$0].weight },
             labels: utilization.labels.compactMapValues(\.weight))
     }
 
     /// What would fit were nothing of another medium in hand. Nobody is kept for labels that have a weight of their own.
-    package static func roomAlone(_ slots: [AgentSlot], _ utilization: Utilization) -> Room {
+    package static func roomAlone(_ slots: [AgentSlot], _ utilization: Utilization) -> RemainingCapacity {
         var alone = Capacity(slots, utilization)
         alone.closed = alone.isBlocked ? .all : utilization.closed
         guard utilization.mode == .weighted, !alone.isBlocked else { return alone.room }
@@ -69,23 +69,25 @@ package struct Capacity: Sendable {
         }
         alone.weight = 0
         let labels = alone.weights.labels.mapValues { _ in 0 }
-        return Room(media: media, special: Room.Special(weights: alone.weights, closed: [], labels: labels))
+        return RemainingCapacity(
+            media: media, special: RemainingCapacity.Special(weights: alone.weights, closed: [], labels: labels))
     }
 
-    package var room: Room {
+    package var room: RemainingCapacity {
         let isWeighted = utilization.mode == .weighted
         let media = PerMedia { free($0) }
-        guard isWeighted || !utilization.labels.isEmpty else { return Room(media: media) }
+        guard isWeighted || !utilization.labels.isEmpty else { return RemainingCapacity(media: media) }
         if isWeighted {
             let weights = weights
             let left = weights.labels.mapValues(weights.free)
-            return Room(media: media, special: Room.Special(weights: weights, closed: closed, labels: left))
+            return RemainingCapacity(
+                media: media, special: RemainingCapacity.Special(weights: weights, closed: closed, labels: left))
         }
         let left = utilization.labels.compactMapValues(\.maximum).map { label, maximum in
             (label, max(0, maximum - labels[label, default: 0]))
         }
-        return Room(
+        return RemainingCapacity(
             media: media,
-            special: Room.Special(closed: closed, labels: Dictionary(uniqueKeysWithValues: left)))
+            special: RemainingCapacity.Special(closed: closed, labels: Dictionary(uniqueKeysWithValues: left)))
     }
 }

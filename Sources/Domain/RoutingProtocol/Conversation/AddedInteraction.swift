@@ -5,7 +5,7 @@ public struct AddedInteraction: Sendable, Equatable, WireValue {  // wire: since
     /// Of one conversation, one after the other.
     public static let limit = 20
     /// How long its creation may be under way.
-    private static let patience = TimeSpan.seconds(300)
+    private static let creationTimeout = TimeSpan.seconds(300)
 
     public let id: ConversationID
     package let time: Instant
@@ -15,6 +15,6 @@ public struct AddedInteraction: Sendable, Equatable, WireValue {  // wire: since
     /// Whether it is open or about to be; what is not there for long was lost with its shard, or is in no backup.
     /// - Parameter view: what its entity says; nil where that knows nothing.
     public func isOpen(_ view: ConversationView?, at now: Instant) -> Bool {
-        view.map { $0.ended == nil } ?? (now < time + Self.patience)
+        view.map { $0.ended == nil } ?? (now < time + Self.creationTimeout)
     }
 }

@@ -10,7 +10,7 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     case withdrawn(Ticket, wasConnected: Bool, triedDirect: Bool, attempts: [FinishedAttempt])
     case tooLate(Ticket)  // wire: tag=3
     /// Nobody for whom it waits there will take it: it is to move on.
-    case leaveQueue(Ticket, WayOut)  // wire: tag=14
+    case leaveQueue(Ticket, OverflowAction)  // wire: tag=14
     // From the agent, logged: after-contact work ran out of time.
     case wrapUpTimedOut(Ticket, attempt: UInt32, code: String?)  // wire: tag=4
     /// Also from the agent, logged: it has been away for too long.

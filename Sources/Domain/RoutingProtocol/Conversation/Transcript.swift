@@ -24,7 +24,7 @@ public struct Transcript: Sendable, Equatable, WireValue {  // wire: since=23
     package mutating func inherit() { inherited = count }
 
     /// Of one that comes from outside.
-    package func canGoOn(with sealer: any Sealer) -> Bool { count < .max / 2 && key.count == sealer.newKey().count }
+    package func canContinue(with sealer: any Sealer) -> Bool { count < .max / 2 && key.count == sealer.newKey().count }
 
     /// The form in which a message is put aside (docs/log-format.md).
     public func archived(_ message: PostedMessage, by sealer: any Sealer) -> Archived {

@@ -140,9 +140,9 @@ public struct AgentSnapshot: Sendable, Equatable, WireValue {  // wire: since=23
     /// On queue and responding, with or without room.
     public var isAvailable: Bool
     /// What more can be taken; nothing when the agent is not available.
-    public var room: Room
+    public var room: RemainingCapacity
     /// What could be taken were nothing of another medium in hand; nil where the agent is never kept for one.
-    public var roomAlone: Room?
+    public var roomAlone: RemainingCapacity?
     /// What the agent is kept for: the queue goes on telling whether that waits.
     public var keptFor: Ticket?
     public var skills: [HeldSkill]  // wire: limit=500
@@ -158,7 +158,7 @@ public struct AgentSnapshot: Sendable, Equatable, WireValue {  // wire: since=23
     public var timeShare: Int = TimeShares.whole  // wire: as=varint
 
     public init(
-        agent: AgentID, sequence: Instant, isAvailable: Bool = true, room: Room, skills: [HeldSkill],
+        agent: AgentID, sequence: Instant, isAvailable: Bool = true, room: RemainingCapacity, skills: [HeldSkill],
         idleSince: Instant, lastEnd: Instant? = nil, idleFromInbound: Instant? = nil, load: PerMedia = .none,
         maximum: PerMedia? = nil
     ) {
@@ -208,7 +208,7 @@ public enum QueueReply: EntityMessage, Equatable {  // wire: since=23
     /// nil: it does not wait here.
     indirect case reason(WhyWaiting?)  // wire: tag=9
     /// nil: nobody can tell. With how good such words of the queue have been.
-    case wait(ExpectedWait?, ToldWaits?)  // wire: tag=5
+    case wait(ExpectedWait?, WaitEstimateCalibration?)  // wire: tag=5
     /// With how many wait now.
     indirect case figures(QueueFigures, waiting: UInt32)  // wire: tag=6
     /// Another callback has the number.

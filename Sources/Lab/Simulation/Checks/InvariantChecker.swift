@@ -137,7 +137,7 @@ struct InvariantChecker {
     private func withinCapacity(_ agent: AgentState) -> String? {
         if agent.settings.isDeleted {
             // Its slots remain until their queues free them.
-            if case .gone = agent.reach, !agent.onQueue { return nil }
+            if case .gone = agent.connectionState, !agent.onQueue { return nil }
             return "I2: the deleted agent \(agent.id) has not released its work"
         }
         // What the agent has begun itself, or was given by force, asks for no room.

@@ -65,7 +65,7 @@ struct ReceiptBody {
         ])
     }
 
-    private func crew(_ crew: Receipt.Crew) -> JSONValue {
+    private func crew(_ crew: Receipt.AgentCounts) -> JSONValue {
         [
             "total": .integer(Int64(crew.agents)), "onQueue": .integer(Int64(crew.onQueue)),
             "free": .integer(Int64(crew.free)), "lacking": ReceiptBody.counts(crew.lacking),

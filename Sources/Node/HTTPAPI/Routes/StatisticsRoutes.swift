@@ -82,7 +82,7 @@ enum StatisticsRoutes {
             ]))
     }
 
-    private static func accuracy(_ told: ToldWaits) -> JSONValue? {
+    private static func accuracy(_ told: WaitEstimateCalibration) -> JSONValue? {
         told.meanError.map { error in
             [
                 "waits": .integer(Int64(clamping: told.count)),

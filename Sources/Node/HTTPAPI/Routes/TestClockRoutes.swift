@@ -83,7 +83,8 @@ struct TestClockRoutes {
 
     /// Keeps an agent connected across the jump if it has an open event stream, on any node.
     private static func renewSessions(of id: AgentID, _ services: APIServices) async throws {
-        guard let state = await services.node.replica(of: id.entity, as: AgentState.self), state.reach == .connected,
+        guard let state = await services.node.replica(of: id.entity, as: AgentState.self),
+            state.connectionState == .connected,
             state.onQueue || !state.slots.isEmpty
         else { return }
         try await services.system.agent(id).renewSession(AgentCommand.allSessions)

@@ -1,7 +1,7 @@
 public import Primitives
 
 /// What an agent can take beside what it has in hand (routing-semantics 6).
-public struct Room: Sendable, Equatable, WireValue {
+public struct RemainingCapacity: Sendable, Equatable, WireValue {
     /// So many more of each medium, whatever label they have; where weights count, of those without a label of its own weight.
     public var media: PerMedia
     /// Nil where neither weights nor labels count.
@@ -48,7 +48,7 @@ public struct Room: Sendable, Equatable, WireValue {
         }
     }
 
-    public static let none = Room(media: .none)
+    public static let none = RemainingCapacity(media: .none)
 
     public init(media: PerMedia, special: Special? = nil) {
         self.media = media
@@ -63,9 +63,9 @@ public struct Room: Sendable, Equatable, WireValue {
     }
 
     /// What surely fits beside one more of a medium: others of the same; nil: nothing.
-    package func left(beside media: MediaType, _ label: String?) -> Room? {
+    package func left(beside media: MediaType, _ label: String?) -> RemainingCapacity? {
         guard !media.ringsAlone else { return nil }
-        var left = Room(media: .none, special: special)
+        var left = RemainingCapacity(media: .none, special: special)
         if var weights = special?.weights {
             weights.inHand += weights.of(media, label)
             left.media[media] = weights.free(weights.of(media, nil))
@@ -87,7 +87,7 @@ public struct Room: Sendable, Equatable, WireValue {
     }
 
     /// Whether more of something fits than before.
-    package func isMore(than last: Room) -> Bool {
+    package func isMore(than last: RemainingCapacity) -> Bool {
         if MediaType.allCases.contains(where: { media[$0] > last.media[$0] }) { return true }
         guard let special else { return false }
         guard let before = last.special else { return last.media.isZero && !isZero }

@@ -1,7 +1,7 @@
 public import Primitives
 
 /// Whether anybody sits at an agent's desktop (routing-semantics 5, "Agent connection").
-public enum Reach: Sendable, Equatable, WireValue {  // wire: since=23
+public enum AgentConnectionState: Sendable, Equatable, WireValue {  // wire: since=23 label="reach"
     case connected  // wire: tag=0
     /// Nothing is offered; connected work stays for a while.
     case lost(since: Instant)  // wire: tag=1
@@ -20,22 +20,22 @@ public enum Reach: Sendable, Equatable, WireValue {  // wire: since=23
 
 extension AgentState {
     /// How long an agent counts as there after its last sign of life.
-    static let patience = TimeSpan.seconds(30)
+    static let connectionTimeout = TimeSpan.seconds(30)
     /// How long a lost agent stays on queue.
     static let offQueueAfter = TimeSpan.seconds(20)
 
     /// Whether somebody would miss the agent.
     var isWatched: Bool {
-        isConfigured && settings.managedBy == nil && reach == .connected && (onQueue || !slots.isEmpty)
+        isConfigured && settings.managedBy == nil && connectionState == .connected && (onQueue || !slots.isEmpty)
     }
 
     /// Whether the agent is deleted and has not yet released its work.
-    var awaitsRetirement: Bool { settings.isDeleted && (onQueue || !reach.isGone) }
+    var awaitsRetirement: Bool { settings.isDeleted && (onQueue || !connectionState.isGone) }
 
     /// When its silence, or its loss, has its next consequence.
-    func reachDue(_ soft: AgentSoft) -> Instant? {
+    func connectionDue(_ soft: AgentSoft) -> Instant? {
         if awaitsRetirement { return .zero }
-        return switch reach {
+        return switch connectionState {
         case .connected: isWatched ? soft.silentFrom ?? .zero : nil
         case .lost(let since): since + (onQueue ? min(Self.offQueueAfter, settings.reconnect) : settings.reconnect)
         case .gone(let since): onQueue ? since + Self.offQueueAfter : nil
@@ -46,13 +46,13 @@ extension AgentState {
 extension AgentTurn {
     /// - Parameter session: nil for a heartbeat.
     mutating func here(_ session: UInt64?) {
-        soft.hear(session, in: context)
-        if state.exists, state.reach != .connected { log(.reachChanged(.connected)) }
+        soft.recordSignOfLife(session, in: context)
+        if state.exists, state.connectionState != .connected { log(.reachChanged(.connected)) }
     }
 
     mutating func left(_ session: UInt64) {
         soft.close(session)
-        lookAfterReach()
+        checkConnection()
     }
 
     /// What rings is withdrawn at once, and counts for nobody as unanswered.
@@ -62,19 +62,23 @@ extension AgentTurn {
     }
 
     /// What follows from silence, and from having been lost for so long.
-    mutating func lookAfterReach() {
+    mutating func checkConnection() {
         if state.awaitsRetirement { return retire() }
         if state.isWatched {
             // A new leader has heard of nobody yet.
-            guard let silentFrom = soft.silentFrom else { return soft.hear(AgentCommand.noSession, in: context) }
+            guard let silentFrom = soft.silentFrom else {
+                return soft.recordSignOfLife(AgentCommand.noSession, in: context)
+            }
             if silentFrom <= context.now { lose() }
         }
-        guard let since = state.reach.lostSince else { return }
+        guard let since = state.connectionState.lostSince else { return }
         if state.onQueue, since + AgentState.offQueueAfter <= context.now {
             log(.presenceChanged(state.presence, onQueue: false))
-            noticePresence()
+            publishPresence()
         }
-        if case .lost = state.reach, since + state.settings.reconnect <= context.now { giveUpWork(lostSince: since) }
+        if case .lost = state.connectionState, since + state.settings.reconnect <= context.now {
+            giveUpWork(lostSince: since)
+        }
     }
 
     /// Marks the agent as deleted. The division stays, because it restricts who sees the agent's events and statistics.
@@ -89,7 +93,7 @@ extension AgentTurn {
     private mutating func retire() {
         if state.presence != .offline {
             log(.presenceChanged(.offline, onQueue: false))
-            noticePresence()
+            publishPresence()
         }
         giveBackOffers(.offQueue)
         giveUpWork(lostSince: context.now)
@@ -102,7 +106,7 @@ extension AgentTurn {
     /// Reports the loss again for work that is still connected. An accept can cross the loss, and a conversation
     /// ignores a report that arrives before the queue's `connected`.
     mutating func repeatLossReports() {
-        guard state.reach.isGone, !context.hasInstantDelivery else { return }
+        guard state.connectionState.isGone, !context.hasInstantDelivery else { return }
         for case .connected(let work, _) in state.slots.map(\.state) {
             outgoing.append(.soft(lossReport(work), to: work.ticket.conversation.key))
         }

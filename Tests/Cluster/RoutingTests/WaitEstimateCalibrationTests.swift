@@ -4,12 +4,12 @@ import Routing
 import Testing
 
 /// What customers are told of their wait, held against what becomes of it (routing-semantics 9).
-@Suite struct ToldWaitTests {
+@Suite struct WaitEstimateCalibrationTests {
     /// Waits of exponential length whose mean is so many times what was told.
     @Test(arguments: [0.5, 1.0, 5.0])
     func `eight of ten waits come to end within the range, however wrong theory is`(factor: Double) {
         var random = SeededRandom(seed: 7)
-        var told = ToldWaits()
+        var told = WaitEstimateCalibration()
         var within = 0
         for number in 0..<20_000 {
             let range = told.corrected(ExpectedWait(seconds: 100, low: 10.5, high: 230))
@@ -26,13 +26,13 @@ import Testing
         var bench = Bench.queue("ann")
         let work = try bench.connected("c0")
         bench.give(.worked(HandledWork(.chat, ContactTimes(talk: .seconds(60))), Ticket("c0"), ann))
-        #expect(bench.state.figures.told.isEmpty, "who does not wait is told nothing")
+        #expect(bench.state.figures.calibrations.isEmpty, "who does not wait is told nothing")
         bench.enqueue("c1")
         bench.enqueue("c2")
         #expect(bench.ticket("c2")?.expectedWait?.seconds == 120)
         bench.wait(.seconds(100))
         bench.give(.withdraw(Ticket("c2"), .abandon))
-        #expect(bench.state.figures.told[.chat]?.count == 1)
+        #expect(bench.state.figures.calibrations[.chat]?.count == 1)
         #expect(error(bench) == 20)
         bench.give(.withdraw(work.ticket, .end))
         bench.available("ann")
@@ -40,11 +40,11 @@ import Testing
         let next = try #require(bench.give(award).offered(to: "ann"))
         bench.give(.ringing(next.ticket, attempt: next.attempt, ann))
         bench.give(.acceptOffer(next.offer, ann))
-        #expect(bench.state.figures.told[.chat]?.count == 2)
+        #expect(bench.state.figures.calibrations[.chat]?.count == 2)
         #expect(error(bench) == 30, "60 told, 100 waited")
     }
 
     private func error(_ bench: Bench<QueueState>) -> Double? {
-        bench.state.figures.told[.chat]?.meanError.map { $0.rounded() }
+        bench.state.figures.calibrations[.chat]?.meanError.map { $0.rounded() }
     }
 }

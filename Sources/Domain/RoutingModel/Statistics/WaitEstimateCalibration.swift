@@ -6,7 +6,7 @@ public import Primitives
 /// what was seen: outwards by nine steps when a wait missed it, inwards by one when it held. It then misses one wait of ten, whatever the
 /// reason (adaptive conformal inference: Gibbs and Candès, NeurIPS 2021). All replicas compute the same: they multiply, divide and take roots, which is
 /// exact to the last bit everywhere.
-public struct ToldWaits: Sendable, Equatable, WireValue {
+public struct WaitEstimateCalibration: Sendable, Equatable, WireValue {
     /// Waits that were told and have ended.
     public private(set) var count: UInt64 = 0
     /// Those that ended within the range told.
@@ -31,15 +31,19 @@ public struct ToldWaits: Sendable, Equatable, WireValue {
             seconds: wait.seconds, low: min(wait.low * low, wait.seconds), high: max(wait.high * high, wait.seconds))
     }
 
-    package mutating func ended(_ told: ExpectedWait, after wait: TimeSpan) {
+    package mutating func ended(_ estimate: ExpectedWait, after wait: TimeSpan) {
         let seconds = wait.seconds
-        let (isEarly, isLate) = (seconds < told.low, seconds > told.high)
+        let (isEarly, isLate) = (seconds < estimate.low, seconds > estimate.high)
         count += 1
         within += isEarly || isLate ? 0 : 1
-        errors = errors + TimeSpan(microseconds: Int64(abs(seconds - told.seconds) * 1_000_000))
+        errors = errors + TimeSpan(microseconds: Int64(abs(seconds - estimate.seconds) * 1_000_000))
         // A bound that stands at what was told has come as far inwards as it may.
-        if isEarly || told.low < told.seconds { low = Self.limited(low / (isEarly ? Self.outwards : Self.inwards)) }
-        if isLate || told.high > told.seconds { high = Self.limited(high * (isLate ? Self.outwards : Self.inwards)) }
+        if isEarly || estimate.low < estimate.seconds {
+            low = Self.limited(low / (isEarly ? Self.outwards : Self.inwards))
+        }
+        if isLate || estimate.high > estimate.seconds {
+            high = Self.limited(high * (isLate ? Self.outwards : Self.inwards))
+        }
     }
 
     private static func limited(_ factor: Double) -> Double {

@@ -3,7 +3,7 @@ import Routing
 import Testing
 
 /// Whether anybody sits at the desktop, and what follows when nobody does (routing-semantics 5, "Agent connection").
-@Suite struct ReachTests {
+@Suite struct AgentConnectionTests {
     private typealias Word = To<QueueCommand>
 
     /// Due commands until `length` has passed.
@@ -28,19 +28,19 @@ import Testing
             said.toQueues.contains(Word("sales", .decline(Ticket("c1"), attempt: 1, ann, why: .disconnected))))
         #expect(!agent.takes(.chat))
         agent.give(.here(session: 3))
-        #expect(agent.state.reach == .connected)
+        #expect(agent.state.connectionState == .connected)
     }
 
     @Test func `a heartbeat speaks for an agent for 30 s, and a new leader counts them afresh`() {
         var agent = Bench.agent()
         agent.give(.heartbeat)
         _ = pass(.seconds(29), &agent)
-        #expect(agent.state.reach == .connected)
+        #expect(agent.state.connectionState == .connected)
         agent.failOver()
         _ = pass(.seconds(29), &agent)
-        #expect(agent.state.reach == .connected)
+        #expect(agent.state.connectionState == .connected)
         _ = pass(.seconds(2), &agent)
-        #expect(agent.state.reach != .connected)
+        #expect(agent.state.connectionState != .connected)
         #expect(agent.state.onQueue)
         _ = pass(.seconds(20), &agent)
         #expect(!agent.state.onQueue)
@@ -52,7 +52,7 @@ import Testing
         agent.connected(agent.work(after: .mandatory))
         let code = agent.work("c2", media: .chat, after: .mandatory)
         _ = pass(.seconds(40), &agent)
-        #expect(agent.state.reach != .connected, "a session that is silent counts no longer")
+        #expect(agent.state.connectionState != .connected, "a session that is silent counts no longer")
         let early = pass(.seconds(100), &agent)
         #expect(early.allSatisfy { $0.toConversations.isEmpty })
         let late = pass(.seconds(30), &agent)
@@ -72,7 +72,7 @@ import Testing
         agent.give(.setPresence(.available, onQueue: true))
         agent.give(.here(session: AgentCommand.noSession))
         agent.give(.left(session: 2))
-        #expect(agent.state.reach == .lost(since: agent.now))
+        #expect(agent.state.connectionState == .lost(since: agent.now))
     }
 
     @Test func `a heartbeat outlasts a closed session`() {
@@ -80,7 +80,7 @@ import Testing
         agent.give(.here(session: 1))
         agent.give(.heartbeat)
         agent.give(.left(session: 1))
-        #expect(agent.state.reach == .connected)
+        #expect(agent.state.connectionState == .connected)
     }
 
     @Test func `a deleted agent returns its work, even where a lost agent would end it`() {

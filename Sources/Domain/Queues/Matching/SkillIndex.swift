@@ -1,7 +1,7 @@
 /// Agents and their skills, so that nobody is looked at to find those who have what is asked.
 ///
 /// Each has a seat, and each skill a set of seats for each level at which somebody has it: 5,000 agents are 79 words.
-package struct Crew: Sendable, Equatable {
+package struct SkillIndex: Sendable, Equatable {
     /// Bit b of word w stands for seat 64 w + b.
     struct Seats: Sendable {
         fileprivate var words: [UInt64] = []
@@ -28,7 +28,7 @@ package struct Crew: Sendable, Equatable {
     private var vacant: [Int] = []
     private var holders: [String: [UInt8: Seats]] = [:]
     /// By seat, the thousandths of its time that go to other queues; it ends with the last seat that ever had some.
-    private var elsewhere: [Int] = []
+    private var otherQueueShares: [Int] = []
     /// The same by binary digit, the lowest first, so that a sum takes 64 seats at a time.
     private var digits: [Seats] = []
     /// The results of ``seats(with:)`` for ``overlap(of:with:)``, until an agent or a skill changes.
@@ -37,7 +37,7 @@ package struct Crew: Sendable, Equatable {
 
     package init() {}
 
-    package static func == (left: Crew, right: Crew) -> Bool { left.agents == right.agents }
+    package static func == (left: SkillIndex, right: SkillIndex) -> Bool { left.agents == right.agents }
 
     /// - Returns: its seat, which it has until it leaves.
     @discardableResult package mutating func enter(_ agent: AgentID, _ skills: [HeldSkill]) -> Int {
@@ -53,7 +53,7 @@ package struct Crew: Sendable, Equatable {
 
     /// The same for one who gives this queue `share` thousandths of its time.
     package mutating func enter(_ agent: AgentID, _ skills: [HeldSkill], share: Int) {
-        setElsewhere(enter(agent, skills), to: max(0, TimeShares.whole - share))
+        setOtherQueueShare(enter(agent, skills), to: max(0, TimeShares.whole - share))
     }
 
     package mutating func leave(_ agent: AgentID) {
@@ -61,7 +61,7 @@ package struct Crew: Sendable, Equatable {
             return
         }
         for held in skills { mark(seat, held, false) }
-        setElsewhere(seat, to: 0)
+        setOtherQueueShare(seat, to: 0)
         vacant.append(seat)
     }
 
@@ -108,10 +108,10 @@ package struct Crew: Sendable, Equatable {
         return found
     }
 
-    private mutating func setElsewhere(_ seat: Int, to part: Int) {
-        guard part != (seat < elsewhere.count ? elsewhere[seat] : 0) else { return }
-        while elsewhere.count <= seat { elsewhere.append(0) }
-        elsewhere[seat] = part
+    private mutating func setOtherQueueShare(_ seat: Int, to part: Int) {
+        guard part != (seat < otherQueueShares.count ? otherQueueShares[seat] : 0) else { return }
+        while otherQueueShares.count <= seat { otherQueueShares.append(0) }
+        otherQueueShares[seat] = part
         while part >> digits.count != 0 { digits.append(Seats()) }
         for digit in digits.indices { digits[digit].set(seat, (part >> digit) & 1 == 1) }
     }

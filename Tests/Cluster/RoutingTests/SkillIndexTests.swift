@@ -2,7 +2,7 @@ import Primitives
 import Routing
 import Testing
 
-struct CrewTests {
+struct SkillIndexTests {
     private static let skills = ["billing", "french", "german"]
 
     private static func held(_ random: inout SeededRandom) -> [HeldSkill] {
@@ -19,25 +19,25 @@ struct CrewTests {
 
     @Test func `who has what is asked is counted as if each were looked at`() {
         var random = SeededRandom(seed: 3)
-        var crew = Crew()
+        var index = SkillIndex()
         var agents: [AgentID: [HeldSkill]] = [:]
         var shares: [AgentID: Int] = [:]
         for _ in 0..<3_000 {
             let agent = AgentID("agent-\(random.pick(1...150))")
             if random.chance(400) {
-                crew.leave(agent)
+                index.leave(agent)
                 agents[agent] = nil
             } else {
                 let skills = Self.held(&random)
                 let share = random.chance(300) ? 1_000 : Int(random.pick(50...1_000))
-                crew.enter(agent, skills, share: share)
+                index.enter(agent, skills, share: share)
                 shares[agent] = share
                 agents[agent] = skills
             }
             let asked = Self.asked(&random)
             let expected = agents.filter { $0.value.satisfies(asked) }.keys.compactMap { shares[$0] }.reduce(0, +)
-            #expect(crew.shares(with: asked) == expected, "\(asked)")
+            #expect(index.shares(with: asked) == expected, "\(asked)")
         }
-        #expect(crew.agents == agents)
+        #expect(index.agents == agents)
     }
 }
