@@ -283,9 +283,9 @@ let package = Package(
         feature("Phone", "Recordings", ["Asterisk", "Desktop", hummingbird]),
         feature(
             "Phone", "Calls",
-            ["FlowRuns", "Payments", "PhoneSystems", "Recordings", "Reporting", "PhoneSetup", nioPosix]),
-        feature("Colleagues", "PhoneSystems", ["Alerts", "PhoneNumbers"]),
-        feature("Colleagues", "Colleagues", ["Mail", "Calls"]),
+            ["FlowRuns", "Payments", "Recordings", "Reporting", "PhoneSetup", nioPosix]),
+        feature("Colleagues", "PhoneSystems", ["Alerts", "PhoneNumbers", "PhoneSetup"]),
+        feature("Colleagues", "Colleagues", ["Mail", "Calls", "PhoneSystems"]),
         feature("Colleagues", "TeamChat", ["MessageStore", "PhoneSetup"]),
         library("Apps/Outbound", "Pacing"),
         feature("Outbound", "Campaigns", ["Channels", "MailFormat", "PhoneNumbers", "Reporting", "TextFiles"]),

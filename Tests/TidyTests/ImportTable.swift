@@ -167,7 +167,7 @@ enum ImportTable {
         "Calls": Row(
             13,
             feature
-                + " Accounts NIOPosix PhoneSystems Reporting Alerts Asterisk CallControl Desktop FlowEngine FlowRuns LanguageModels MessageStore Payments "
+                + " Accounts NIOPosix Reporting Alerts Asterisk CallControl Desktop FlowEngine FlowRuns LanguageModels MessageStore Payments "
                 + "PhoneAudio Recordings PhoneSetup TextAnalysis"),
         "Pacing": Row(0, "Foundation"),
         "Campaigns": Row(
@@ -175,7 +175,7 @@ enum ImportTable {
             feature
                 + " Alerts Channels Desktop Expressions Hummingbird MailFormat NIOCore PhoneNumbers Reporting TextFiles"
         ),
-        "PhoneSystems": Row(10, feature + " Alerts PhoneNumbers"),
+        "PhoneSystems": Row(13, feature + " Alerts PhoneNumbers PhoneSetup"),
         "Colleagues": Row(
             15,
             feature

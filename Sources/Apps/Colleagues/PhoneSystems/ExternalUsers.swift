@@ -3,6 +3,7 @@ import Database
 import Foundation
 import JSONDocuments
 import PhoneNumbers
+import PhoneSetup
 
 /// A user of another phone system.
 package struct ExternalUser: Decodable, Sendable {
@@ -101,7 +102,7 @@ extension JSONValue {
 }
 
 /// Stores the users of other phone systems.
-package struct ExternalUsers: Sendable {
+package struct ExternalUsers: ExternalDirectory {
     private let services: Services
 
     package init(_ services: Services) { self.services = services }
@@ -110,9 +111,13 @@ package struct ExternalUsers: Sendable {
         try await ConfigurationStore<PhoneSystem>(services).documents(in: services.database)
     }
 
-    /// Returns the users of the systems that are shared or in these divisions.
-    package func all(for divisions: [String]) async throws -> [ExternalUser] {
-        try await users(of: systemIDs(for: divisions))
+    package func entries(for divisions: [String]) async throws -> [String: AttendantEntry] {
+        var entries: [String: AttendantEntry] = [:]
+        for user in try await users(of: systemIDs(for: divisions)) {
+            entries["\(user.system)/\(user.id)"] = AttendantEntry(
+                name: user.name, department: user.department, number: user.number)
+        }
+        return entries
     }
 
     package func users(of systems: [String]) async throws -> [ExternalUser] {

@@ -1,7 +1,8 @@
 import AppCore
+import PhoneSetup
 
 /// Other phone systems: their users and presence.
-package enum PhoneSystems: Feature {
+package enum PhoneSystems: ExternalDirectoryFeature {
     package static let name = "phoneSystems"
     package static let permissions = [Permission.managePhoneSystems]
     package static let migrations = [
@@ -15,8 +16,14 @@ package enum PhoneSystems: Feature {
         """
     ]
 
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any ExternalDirectoryFeature.Type).self, by: Self.self)
+    }
+
     /// Its people are staff, not customers.
     package static func personalData(_ services: Services) -> (any PersonalData)? { nil }
+
+    package static func directory(_ services: Services) -> any ExternalDirectory { ExternalUsers(services) }
 
     package static func install(in registry: inout Registry, _ services: Services) {
         let sync = UserSync(services)

@@ -3,18 +3,11 @@ import CallControl
 import FlowEngine
 import Foundation
 import NIOPosix
-import PhoneSystems
-import Recordings
 import PhoneSetup
+import Recordings
 
 /// The attendant and users' voicemail.
 extension CallSession {
-    private struct Listed {
-        let names: [String]
-        let department: String?
-        let number: String
-    }
-
     private static let choiceLimit = 5
     private static let voicemailSeconds = 180
     /// Speech models take a short hint.
@@ -23,10 +16,10 @@ extension CallSession {
     /// Returns the number of the person whom the caller wants, or else the operator's.
     func ask(_ attendant: Attendant, on line: CallerLine) async throws -> String {
         let people = try await people(for: attendant)
-        let matcher = NameMatcher(people.mapValues(\.names))
+        let matcher = NameMatcher(people.mapValues { [$0.name] + $0.spokenNames })
         var listening = Listening(maximumKeys: 8)
         listening.acceptsSpeech = true
-        if people.count <= Self.hintLimit { listening.expected = people.values.map { $0.names[0] }.sorted() }
+        if people.count <= Self.hintLimit { listening.expected = people.values.map { $0.name }.sorted() }
         for attempt in 1...attendant.attempts {
             await line.say(attendant.question)
             if case .message(let answer) = try await line.listen(listening) {
@@ -39,7 +32,7 @@ extension CallSession {
                     }
                 }
                 if let person = try await choose(among: found, on: line) {
-                    await line.say("Connecting you to \(person.names[0]).")
+                    await line.say("Connecting you to \(person.name).")
                     return person.number
                 }
             }
@@ -87,30 +80,27 @@ extension CallSession {
                 language: stored.speech.language))
     }
 
-    private func people(for attendant: Attendant) async throws -> [String: Listed] {
+    private func people(for attendant: Attendant) async throws -> [String: AttendantEntry] {
         let (plan, divisions) = (exchange.plans.latest, [attendant.division ?? "*"])
         let numbers = plan.shortestNumbers
-        var people: [String: Listed] = [:]
+        var people: [String: AttendantEntry] = [:]
         for member in plan.staff.values where plan.lists(member, for: divisions) {
             guard let number = numbers[member.id] else { continue }
             let profile = plan.profiles[member.id]
-            people[member.id] = Listed(
-                names: [member.name] + (profile?.spokenNames ?? []),
+            people[member.id] = AttendantEntry(
+                name: member.name, spokenNames: profile?.spokenNames ?? [],
                 department: profile?.department ?? member.department, number: number)
         }
         guard attendant.includesPhoneSystems else { return people }
         // Callers still reach the centre's own users while the database is down.
-        for user in (try? await ExternalUsers(exchange.services).all(for: [attendant.division ?? ""])) ?? [] {
-            people["\(user.system)/\(user.id)"] = Listed(
-                names: [user.name], department: user.department, number: user.number)
-        }
-        return people
+        let external = try? await exchange.externalDirectory?.entries(for: [attendant.division ?? ""])
+        return people.merging(external ?? [:]) { $1 }
     }
 
-    private func choose(among people: [Listed], on line: CallerLine) async throws -> Listed? {
+    private func choose(among people: [AttendantEntry], on line: CallerLine) async throws -> AttendantEntry? {
         guard (2...Self.choiceLimit).contains(people.count) else { return people.count == 1 ? people[0] : nil }
         for (index, person) in people.enumerated() {
-            await line.say("For \(person.names[0])\(person.department.map { " in \($0)" } ?? ""), press \(index + 1).")
+            await line.say("For \(person.name)\(person.department.map { " in \($0)" } ?? ""), press \(index + 1).")
         }
         guard let key = try await line.keys(upTo: 1, seconds: 5).flatMap({ Int($0) }), (1...people.count).contains(key)
         else { return nil }

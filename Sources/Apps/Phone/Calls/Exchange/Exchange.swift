@@ -37,6 +37,7 @@ final class Exchange: Sendable {
     let recordings: RecordingIntake
     let flows: FlowChannel
     let browsers: Browsers
+    let externalDirectory: (any ExternalDirectory)?
     /// Reports what phones have done. A user's own commands use that user's token.
     let cluster: TandemClient
     let directory = Mutex(Directory())
@@ -63,6 +64,7 @@ final class Exchange: Sendable {
         recordings = RecordingIntake(services, folder: folder, ari: ari)
         browsers = Browsers(relay: MediaRelay(port: folder.settings.rtpenginePort, ari: ari))
         cluster = Self.client(services, divisions: ["*"])
+        externalDirectory = services.providers(of: (any ExternalDirectoryFeature.Type).self).first?.directory(services)
     }
 
     static func client(_ services: Services, divisions: [String]) -> TandemClient {

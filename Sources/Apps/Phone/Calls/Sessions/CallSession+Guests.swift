@@ -1,9 +1,8 @@
 import AppCore
 import CallControl
 import Foundation
-import PhoneSystems
-import Recordings
 import PhoneSetup
+import Recordings
 
 /// The guests of a call, and a user's commands in a call without a conversation.
 extension CallSession {
@@ -30,7 +29,7 @@ extension CallSession {
             throw Problem.invalid("/number", "leads to a queue or an attendant. Transfer the call to it instead")
         }
         if case .outside(let number, _, _) = destination {
-            guest.name = await ExternalUsers(exchange.services).name(ofNumber: number, for: divisions)
+            guest.name = await exchange.externalDirectory?.name(ofNumber: number, for: divisions)
         }
         return guest
     }
@@ -38,7 +37,7 @@ extension CallSession {
     /// Looks up a caller from another phone system, without delaying the call.
     func nameCaller() async {
         guard let number = state.customer.number,
-            let name = await ExternalUsers(exchange.services).name(ofNumber: number, for: ["*"]),
+            let name = await exchange.externalDirectory?.name(ofNumber: number, for: ["*"]),
             state.customer.number == number
         else { return }
         state.parties[.customer]?.name = name
