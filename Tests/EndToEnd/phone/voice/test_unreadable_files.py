@@ -80,6 +80,8 @@ def test_a_talking_and_a_waiting_caller_keep_their_conversations(stack, calls, c
     ann.api.post(f"/conversations/{conversation}/hold")
     ann.phone.wait_hears(set())
     assert recordings(centre.admin, conversation, 1)[0].tones() == [{Tone.CALLER}, {Tone.AGENT}]
+    # She can still be on queue after the restart, and the waiting caller would then ring as soon as this call ends.
+    ann.user.go_off_queue()
     call.hang_up()
     ann.phone.wait_ended()
     ann.go_on_queue()
