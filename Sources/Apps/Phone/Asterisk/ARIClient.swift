@@ -3,6 +3,7 @@ import AppCore
 import Foundation
 import JSONDocuments
 import NIOPosix
+import TandemSDK
 
 /// The REST and event interface of the Asterisk on this machine.
 package struct ARIClient: Sendable {
@@ -12,15 +13,29 @@ package struct ARIClient: Sendable {
         package let description: String
     }
 
+    private struct Failure: Decodable {
+        let message: String?
+        let error: String?
+    }
+
+    private struct Information: Decodable {
+        struct System: Decodable {
+            let version: String
+        }
+
+        let system: System
+    }
+
+    private struct Module: Decodable {
+        let name: String
+        let status: String
+    }
+
     package typealias Query = [String: String]
 
     /// The name of the Stasis application, and of its ARI user.
     package static let application = "tandem"
     private static let oldestVersion = 22
-    private static let usedEvents = """
-        StasisStart StasisEnd ChannelDestroyed ChannelDtmfReceived ChannelHold ChannelUnhold PlaybackFinished \
-        ApplicationReplaced
-        """.split(separator: " ").map(String.init)
 
     private let port: Int
     private let authorization: (String, String)
@@ -34,18 +49,35 @@ package struct ARIClient: Sendable {
             group: MultiThreadedEventLoopGroup.singleton, timeout: .seconds(5))
     }
 
-    @discardableResult
-    package func send(
-        _ method: String, _ path: String, _ query: Query = [:], body: JSONValue? = nil
-    ) async throws -> JSONValue {
+    package func send(_ method: String, _ path: String, _ query: Query = [:], body: JSONValue? = nil) async throws {
+        _ = try await response(to: method, path, query, body: body)
+    }
+
+    package func channels() async throws -> [ARIChannel] { try await request("GET", "channels") }
+    package func bridges() async throws -> [ARIBridge] { try await request("GET", "bridges") }
+    package func endpoints() async throws -> [ARIEndpoint] { try await request("GET", "endpoints/PJSIP") }
+
+    func createExternalMedia<Variables: Decodable & Sendable>(
+        _ query: Query, as type: Variables.Type
+    ) async throws -> Variables {
+        let created: ExternalMedia<Variables> = try await request("POST", "channels/externalMedia", query)
+        return created.channelvars
+    }
+
+    private func request<Model: Decodable>(_ method: String, _ path: String, _ query: Query = [:]) async throws -> Model
+    {
+        try TandemJSON.decode(from: try await response(to: method, path, query, body: nil))
+    }
+
+    private func response(to method: String, _ path: String, _ query: Query, body: JSONValue?) async throws -> [UInt8] {
         let target = "/ari/\(path)" + (query.isEmpty ? "" : "?" + FormEncoding.encode(query))
         let response = try await http.send(method, target, body: body?.encoded ?? (method == "GET" ? nil : []))
-        let json = (try? JSONParser.parse(response.body, valueLimit: response.body.count)) ?? .null
         guard response.status < 300 else {
-            let reason = json["message"]?.text ?? json["error"]?.text ?? "status \(response.status)"
+            let failure = try? TandemJSON.decode(Failure.self, from: response.body)
+            let reason = failure?.message ?? failure?.error ?? "status \(response.status)"
             throw Refusal(status: response.status, description: "Asterisk refused \(method) \(path): \(reason)")
         }
-        return json
+        return response.body
     }
 
     /// Sends a command, and ignores that its channel, bridge or recording is gone or no longer in that state.
@@ -88,29 +120,37 @@ package struct ARIClient: Sendable {
     /// Returns Asterisk's version.
     /// - Throws: if it is too old or lacks a module.
     package func check() async throws -> String {
-        let version = try await send("GET", "asterisk/info", ["only": "system"])["system"]?["version"]?.text ?? ""
+        let information: Information = try await request("GET", "asterisk/info", ["only": "system"])
+        let version = information.system.version
         guard Int(version.prefix(while: \.isNumber)) ?? Self.oldestVersion >= Self.oldestVersion else {
             throw StartupError("Asterisk \(version) is too old. Tandem needs \(Self.oldestVersion) or later.")
         }
-        let running = try await send("GET", "asterisk/modules").list?.filter { $0["status"] == "Running" }
-        let missing = Set(AsteriskFolder.modules).subtracting(running?.compactMap { $0["name"]?.text } ?? [])
+        let modules: [Module] = try await request("GET", "asterisk/modules")
+        let missing = Set(AsteriskFolder.modules).subtracting(modules.filter { $0.status == "Running" }.map(\.name))
         guard missing.isEmpty else {
             throw StartupError("Asterisk has not loaded these modules: \(missing.sorted().joined(separator: ", ")).")
         }
         return version
     }
 
-    /// Delivers events until the connection ends. Those that occur during `opened` follow it.
-    package func followEvents(opened: () async throws -> Void, _ receive: (JSONValue) async throws -> Void) async throws
-    {
+    /// Delivers events until the connection ends. Those that occur during `opened` follow it. A malformed event is
+    /// logged and skipped.
+    package func followEvents(
+        log: FailureLog, opened: () async throws -> Void, _ receive: (ARIEvent) async throws -> Void
+    ) async throws {
         try await SocketClient.read(port: port, target: "/ari/events?app=\(Self.application)", headers: [authorization])
         {
             switch $0 {
             case .opened:
-                let filter: JSONValue = ["allowed": .list(Self.usedEvents.map { ["type": .text($0)] })]
+                let filter: JSONValue = ["allowed": .list(ARIEvent.Kind.allCases.map { ["type": .text($0.rawValue)] })]
                 try await send("PUT", "applications/\(Self.application)/eventFilter", body: filter)
                 try await opened()
-            case .text(let bytes): if let event = try? JSONParser.parse(bytes) { try await receive(event) }
+            case .text(let bytes):
+                switch Result(catching: { try ARIEvent.decode(bytes) }) {
+                case .success(let event): if let event { try await receive(event) }
+                // The error itself could quote a pressed key.
+                case .failure(let error): log.report("an event of Asterisk cannot be read", UnreadableData(error))
+                }
             case .binary: break
             }
         }
@@ -132,14 +172,13 @@ package struct ARIClient: Sendable {
         let created = try await Task {
             try await snoop(on: channel, as: snooper, hearing: hearing)
             try await createBridge(id)
-            return try await send(
-                "POST", "channels/externalMedia",
+            return try await createExternalMedia(
                 [
                     "app": Self.application, "channelId": media, "external_host": "INCOMING", "transport": "websocket",
                     "encapsulation": "none", "connection_type": "server", "format": "slin",
-                ])
+                ], as: WebSocketVariables.self)
         }.value
-        let target = "/media/\(created["channelvars"]?["MEDIA_WEBSOCKET_CONNECTION_ID"]?.text ?? "")"
+        let target = "/media/\(created.connection)"
         try await SocketClient.read(port: port, target: target, headers: [("Sec-WebSocket-Protocol", "media")]) {
             switch $0 {
             case .opened: try await post(toNewChannel: "bridges/\(id)/addChannel", ["channel": "\(snooper),\(media)"])

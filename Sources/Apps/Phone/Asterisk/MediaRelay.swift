@@ -40,12 +40,12 @@ package struct MediaRelay: Sendable {
                 "app": ARIClient.application, "channelId": id, "format": "ulaw",
                 "external_host": "\(host):\(Self.fields(of: "m=", in: plain)[1])",
             ]
-            let variables = try await ari.send("POST", "channels/externalMedia", query)["channelvars"]
+            let variables = try await ari.createExternalMedia(query, as: RTPVariables.self)
             let own =
-                "IN \(address.contains(":") ? "IP6" : "IP4") \(variables?["UNICASTRTP_LOCAL_ADDRESS"]?.text ?? address)"
+                "IN \(address.contains(":") ? "IP6" : "IP4") \(variables.address ?? address)"
             let lines = [
                 "v=0", "o=- 1 1 \(own)", "s=-", "c=\(own)", "t=0 0",
-                "m=audio \(variables?["UNICASTRTP_LOCAL_PORT"]?.text ?? "") RTP/AVP 0", "a=rtpmap:0 PCMU/8000",
+                "m=audio \(variables.port) RTP/AVP 0", "a=rtpmap:0 PCMU/8000",
                 "a=sendrecv", "",
             ]
             let answer: JSONValue = [

@@ -153,6 +153,9 @@ package struct CallState: Codable, Equatable, Sendable {
     package var customer: Party { parties[.customer] ?? Party(now: .distantPast) }
     package var guest: Party? { parties[.guest] }
 
+    /// Whether the call rings this seat for another party.
+    package func isCalled(_ seat: Seat) -> Bool { seat == .guest || candidates.contains(seat) }
+
     package func seat(ofChannel channel: String) -> Seat? { parties.first { $0.value.channel == channel }?.key }
 
     package func seat(ofUser user: String) -> Seat? {

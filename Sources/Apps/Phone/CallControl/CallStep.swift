@@ -22,8 +22,6 @@ package enum CallStep: Equatable, Sendable {
     case dropGuest
     case stopSecureFlow
 
-    package static let callbackPromise = "Thank you. We will call you back. Goodbye."
-    package static let apology = "Sorry, your call could not be connected. Goodbye."
     private static let normalClearing = 16
 
     /// - Parameter routing: nil for a call without a conversation.
@@ -49,7 +47,7 @@ package enum CallStep: Equatable, Sendable {
         if guest.wasUp || (call.direction == .direct && (!call.customer.isUp || call.customer.user != nil)) {
             return .close(cause: guest.failure?.cause ?? normalClearing)
         }
-        return .detach(.farewell(apology))
+        return .detach(.farewell(SpokenText.apology))
     }
 
     private static func afterCustomer(_ call: CallState, _ routing: RoutingState) -> CallStep {
@@ -72,7 +70,7 @@ package enum CallStep: Equatable, Sendable {
         if call.direction == .callback, routing.isDialing {
             if call.customer.isUp { return .reportAttempt("connected") }
         } else if routing.isToBeCalled {
-            return call.customer.isUp ? .detach(.farewell(callbackPromise)) : .close(cause: normalClearing)
+            return call.customer.isUp ? .detach(.farewell(SpokenText.callbackPromise)) : .close(cause: normalClearing)
         }
         if case .secureFlow(_, _, let agent, _) = call.task, agent != routing.owner { return .stopSecureFlow }
         return agents(call, routing) ?? guest(call, routing)

@@ -58,7 +58,8 @@ package struct OutboundLine: Sendable {
 
     /// Hangs up a call that nobody has answered.
     package func cancel(_ attempt: String) async {
-        await exchange.session(StoredCall.id(ofAttempt: attempt))?.cancelRinging()
+        guard let session = exchange.session(StoredCall.id(ofAttempt: attempt)) else { return }
+        await CampaignTracker.cancelRinging(in: session)
     }
 }
 

@@ -24,9 +24,10 @@ extension Exchange {
 
     func followAsterisk() async {
         repeat {
-            var (problem, isReplaced) = ("Asterisk has closed the connection.", false)
+            var problem = "Asterisk has closed the connection."
+            var isReplaced = false
             do {
-                try await ari.followEvents(opened: recover, handle)
+                try await ari.followEvents(log: services.failures, opened: recover, handle)
             } catch {
                 isReplaced = error is Replaced
                 problem =
@@ -76,9 +77,9 @@ extension Exchange {
     private func recover() async throws {
         let version = try await ari.check()
         try await configureAsterisk(isForced: true)
-        let all = try await ari.send("GET", "channels").list ?? []
-        let channels = Dictionary(all.map { ($0["id"]?.text ?? "", $0["state"] == "Up") }) { first, _ in first }
-        let bridges = try await ari.send("GET", "bridges").list ?? []
+        let all = try await ari.channels()
+        let channels = Dictionary(all.map { ($0.id, $0.isUp) }) { first, _ in first }
+        let bridges = try await ari.bridges()
         await browsers.recover(Set(channels.keys))
         var known = Set(channels.keys.filter(Browsers.isBrowser))
         var calls: [StoredCall] = []
@@ -93,13 +94,12 @@ extension Exchange {
             if stored.media.bridges.isEmpty { try await CallerLine.stopSilences(of: stored.state.id, ari) }
             calls.append(stored)
         }
-        for channel in all
-        where channel["dialplan"]?["app_name"] == "Stasis" || channel["id"]?.text?.hasPrefix("call-") == true {
+        for channel in all where channel.isInApplication || channel.id.hasPrefix("call-") {
             // A call that has just arrived is announced by the events that follow.
-            let isNew = channel["state"] == "Ring" && channel["id"]?.text?.hasPrefix("call-") == false
-            if let id = channel["id"]?.text, !known.contains(id), !isNew { try await ari.hangUp(id) }
+            let isNew = channel.isArriving && !channel.id.hasPrefix("call-")
+            if !known.contains(channel.id), !isNew { try await ari.hangUp(channel.id) }
         }
-        for id in bridges.compactMap({ $0["id"]?.text }) where id.hasPrefix("call-") && !known.contains(id) {
+        for id in bridges.map(\.id) where id.hasPrefix("call-") && !known.contains(id) {
             try await ari.sendIfPresent("DELETE", "bridges/\(id)")
         }
         link.withLock { $0 = (version, nil) }
@@ -108,41 +108,40 @@ extension Exchange {
         request(.health)
     }
 
-    private func handle(_ event: JSONValue) async throws {
-        let type = event["type"]?.text
-        let target = event["playback"]?["target_uri"]?.text.map { String($0.trimmingPrefix("channel:")) }
-        guard let channel = event["channel"]?["id"]?.text ?? target else {
-            if type == "ApplicationReplaced" { throw Replaced() }
-            return
-        }
-        if type == "StasisEnd", await session(ofChannel: channel)?.isInDialPlan == true { return }
-        if type == "StasisEnd" || type == "ChannelDestroyed" {
+    private func handle(_ event: ARIEvent) async throws {
+        switch event {
+        case .applicationReplaced: throw Replaced()
+        case .entered(let channel, let arguments) where arguments.first == "inbound":
+            return receive(channel, arguments)
+        case .left(let channel), .destroyed(let channel, _):
+            if case .left = event, await session(ofChannel: channel)?.isInDialPlan == true { return }
             vacate(channel)
             directory.withLock { _ = $0.arriving.remove(channel) }
             if Browsers.isBrowser(channel) { return await drop(browser: channel) }
+        default: break
         }
-        if type == "StasisStart", event["args"]?.list?.first == "inbound" {
-            directory.withLock { _ = $0.arriving.insert(channel) }
-            // The events of other calls do not wait for the database.
-            Task {
-                do { try await admit(channel, event) } catch {
-                    try? await ari.hangUp(channel, cause: (error as? Refusal ?? .congested).rawValue)
-                }
-                guard directory.withLock({ $0.arriving.remove(channel) }) == nil else { return }
-                vacate(channel)
-                await session(ofChannel: channel)?.handle(["type": "StasisEnd"], of: channel)
+        if let channel = event.channel { await session(ofChannel: channel)?.handle(event, of: channel) }
+    }
+
+    /// Admits an incoming call in the background, so that the events of other calls do not wait for the database.
+    private func receive(_ incoming: ARIChannel, _ arguments: [String]) {
+        let channel = incoming.id
+        directory.withLock { _ = $0.arriving.insert(channel) }
+        Task {
+            do { try await admit(incoming, arguments) } catch {
+                try? await ari.hangUp(channel, cause: (error as? Refusal ?? .congested).rawValue)
             }
-        } else {
-            await session(ofChannel: channel)?.handle(event, of: channel)
+            guard directory.withLock({ $0.arriving.remove(channel) }) == nil else { return }
+            vacate(channel)
+            await session(ofChannel: channel)?.handle(.left(channel: channel), of: channel)
         }
     }
 
-    private func admit(_ channel: String, _ event: JSONValue) async throws {
-        let (plan, arguments) = (try await plans.current(), event["args"]?.list?.compactMap(\.text) ?? [])
+    private func admit(_ channel: ARIChannel, _ arguments: [String]) async throws {
+        let plan = try await plans.current()
         guard arguments.count == 3 else { throw Refusal.forbidden }
-        var caller = Party(
-            number: event["channel"]?["caller"]?["number"]?.text.flatMap(plan.normalized), now: services.now)
-        caller.channel = channel
+        var caller = Party(number: plan.normalized(channel.callerNumber), now: services.now)
+        caller.channel = channel.id
         caller.phase = .ringing
         var divisions: [String]?
         let transport: SIPTransport
@@ -163,14 +162,14 @@ extension Exchange {
         }
         // Asterisk accepts an endpoint's calls on any transport.
         guard transport != .tls || arguments[2] == "1" else { throw Refusal.forbidden }
-        let destination = plan.destination(of: event["channel"]?["dialplan"]?["exten"]?.text ?? "", from: divisions)
+        let destination = plan.destination(of: channel.dialledNumber, from: divisions)
         guard let stored = StoredCall(from: caller, to: destination, in: plan, now: services.now) else {
             throw divisions == nil ? Refusal.unassigned : .forbidden
         }
-        guard caller.trunk.map({ occupy($0, with: channel) }) != false, let session = open(stored) else {
+        guard caller.trunk.map({ occupy($0, with: channel.id) }) != false, let session = open(stored) else {
             throw Refusal.congested
         }
-        if plan.trunks[caller.trunk ?? ""]?.passesCallerId == true { Task { await session.nameCaller() } }
+        if plan.trunks[caller.trunk ?? ""]?.passesCallerId == true { Task { await CallGuests.nameCaller(in: session) } }
     }
 
     /// Ends a browser's connection. Its call waits briefly for a new one.

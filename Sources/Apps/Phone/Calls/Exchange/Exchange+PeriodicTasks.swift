@@ -2,7 +2,6 @@ import Alerts
 import AppCore
 import Asterisk
 import Foundation
-import JSONDocuments
 import Payments
 import PhoneSetup
 
@@ -126,18 +125,19 @@ extension Exchange {
     }
 
     func health() async throws -> TelephonyHealth {
-        let (plan, (version, problem)) = (try await plans.current(), link.withLock { $0 })
-        let listed = version == nil ? [] : (try? await ari.send("GET", "endpoints/PJSIP").list) ?? []
-        let endpoints = Dictionary(listed.map { ($0["resource"]?.text ?? "", $0) }) { first, _ in first }
+        let plan = try await plans.current()
+        let (version, problem) = link.withLock { $0 }
+        let listed = version == nil ? [] : (try? await ari.endpoints()) ?? []
+        let endpoints = Dictionary(listed.map { ($0.name, $0) }) { first, _ in first }
         let loaded = loadedEndpoints.withLock { $0 }
         func peer(
             _ id: String, _ name: String, endpoint: String, isChecked: Bool = true
         ) -> TelephonyHealth.TelephonyPeer {
             let found = endpoints[endpoint]
-            let state = isChecked ? found?["state"]?.text.flatMap(TelephonyHealth.TelephonyPeer.State.init) : nil
+            let state = isChecked ? found?.state.flatMap(TelephonyHealth.TelephonyPeer.State.init) : nil
             return .init(
                 id: id, name: name, state: state ?? .unknown, isLoaded: found != nil && loaded.contains(endpoint),
-                channels: found?["channel_ids"]?.list?.count ?? 0)
+                channels: found?.channels.count ?? 0)
         }
         var health = TelephonyHealth(asterisk: .init(isUp: version != nil, version: version, problem: problem))
         do {

@@ -34,17 +34,21 @@ extension Exchange {
                     try await dial(call.conversation ?? "", by: user.id, isAutomatic: false)
                 }
             return StartedCall(id: session?.id ?? "", conversation: await session?.state.conversation)
-        case .command(let user, let call, let command): try await existing(session(call)).perform(command, by: user)
-        case .secureFlows(let user, let call): return ItemList(try await existing(session(call)).secureFlows(for: user))
+        case .command(let user, let call, let command):
+            try await CallCommands.perform(command, by: user, in: existing(session(call)))
+        case .secureFlows(let user, let call):
+            return ItemList(try await CallCommands.secureFlows(for: user, in: existing(session(call))))
         case .recording(let conversation, let pauses, let byAgent):
             guard let session = session(ofConversation: conversation) else { return RecordingSuspension() }
-            if let pauses { try await session.pauseRecording(pauses, byAgent: byAgent, requiresRecording: false) }
-            return RecordingSuspension(isSuspended: await session.isRecordingSuspended)
+            if let pauses {
+                try await CallRecorder.pause(pauses, byAgent: byAgent, requiresRecording: false, in: session)
+            }
+            return RecordingSuspension(isSuspended: await CallRecorder.isSuspended(in: session))
         case .demoCall(let number, let offer): return try await demoCall(to: number, offer: offer)
         case .demoCommand(let connection, let command):
             let session = try existing(
                 browsers.channels(of: nil).contains(connection) ? session(ofChannel: connection) : nil)
-            if let command { try await session.perform(command, by: nil) }
+            if let command { try await CallCommands.perform(command, by: nil, in: session) }
         }
         return NoContent()
     }

@@ -2,15 +2,14 @@ import AppCore
 import Asterisk
 import CallControl
 import Foundation
-import JSONDocuments
+import PhoneSetup
 import Recordings
 import TandemSDK
-import PhoneSetup
 
 /// Reads the calls in progress after a restart.
 extension Exchange {
     /// Returns the calls of all files. One that cannot be read is set aside, and its call is rebuilt.
-    func storedCalls(channels: [JSONValue], bridges: [JSONValue]) async throws -> [StoredCall] {
+    func storedCalls(channels: [ARIChannel], bridges: [ARIBridge]) async throws -> [StoredCall] {
         var calls: [StoredCall] = []
         var lost: [LostCall] = []
         for name in folder.names(in: .calls) {
@@ -26,7 +25,7 @@ extension Exchange {
         }
         guard !lost.isEmpty else { return calls }
         let taken = Set(calls.flatMap(\.resources))
-        let free = channels.filter { !taken.contains($0["id"]?.text ?? "") }.map {
+        let free = channels.filter { !taken.contains($0.id) }.map {
             LiveChannel($0, bridges: bridges, plan: plans.latest, now: services.now)
         }
         let rebuilt = rebuild(lost, from: free, beside: calls)

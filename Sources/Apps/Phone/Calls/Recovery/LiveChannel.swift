@@ -1,9 +1,9 @@
+import Asterisk
 import CallControl
 import Foundation
-import JSONDocuments
 import PhoneSetup
 
-/// A channel as Asterisk lists it.
+/// A channel that exists after a restart, with its bridge and its party.
 struct LiveChannel {
     let id: String
     let isUp: Bool
@@ -14,24 +14,20 @@ struct LiveChannel {
     private(set) var party: Party
     private let isInApplication: Bool
 
-    init(_ json: JSONValue, bridges: [JSONValue], plan: DialPlan, now: Date) {
-        let id = json["id"]?.text ?? ""
-        self.id = id
-        isUp = json["state"] == "Up"
-        bridge = bridges.first { $0["channels"]?.list?.contains(.text(id)) == true }?["id"]?.text
-        dialled = json["dialplan"]?["exten"]?.text ?? ""
-        isInApplication = json["dialplan"]?["app_name"] == "Stasis"
-        let style = Date.ISO8601FormatStyle(includingFractionalSeconds: true)
-        createdAt = (try? style.parse(json["creationtime"]?.text ?? "")) ?? now
-        // The name is PJSIP/ENDPOINT-COUNTER.
-        let endpoint = String(json["name"]?.text?.wholeMatch(of: /PJSIP\/(.+)-[0-9a-f]+/)?.1 ?? "")
-        let user = Browsers.isBrowser(id) ? Browsers.user(of: id) : plan.phones[endpoint]?.user
+    init(_ channel: ARIChannel, bridges: [ARIBridge], plan: DialPlan, now: Date) {
+        id = channel.id
+        isUp = channel.isUp
+        bridge = bridges.first { $0.channels.contains(channel.id) }?.id
+        dialled = channel.dialledNumber
+        isInApplication = channel.isInApplication
+        createdAt = channel.createdAt ?? now
+        let user = Browsers.isBrowser(id) ? Browsers.user(of: id) : channel.endpoint.flatMap { plan.phones[$0] }?.user
         party = Party(number: user.flatMap { plan.number(of: $0) }, user: user, now: now)
         party.name = user.flatMap { plan.staff[$0]?.name }
         party.channel = id
-        party.trunk = plan.trunk(ofEndpoint: endpoint)?.id
+        party.trunk = channel.endpoint.flatMap(plan.trunk(ofEndpoint:))?.id
         party.enter(isUp ? .up : .ringing, now: now)
-        if user == nil, isIncoming { party.number = json["caller"]?["number"]?.text.flatMap(plan.normalized) }
+        if user == nil, isIncoming { party.number = plan.normalized(channel.callerNumber) }
     }
 
     /// Whether its party has called the centre from a phone, or from the demo shop.

@@ -125,7 +125,7 @@ extension StoredCall {
             self = call
         } else {
             self.init(CallState(id: Exchange.newCallID(), .direct, customer: channel.party), now: now)
-            state.task = .farewell(CallStep.apology)
+            state.task = .farewell(SpokenText.apology)
         }
     }
 }

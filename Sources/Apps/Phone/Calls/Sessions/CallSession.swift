@@ -1,12 +1,16 @@
 import AppCore
+import Asterisk
 import CallControl
 import Foundation
-import JSONDocuments
+import PhoneSetup
 import Synchronization
 import TandemSDK
-import PhoneSetup
 
-/// Carries one call. Events and commands only change its state; one loop then makes Asterisk and the cluster agree with it.
+/// Carries one call. Events and commands only change its state; one loop then makes Asterisk and the cluster agree
+/// with it.
+///
+/// Each job has a type of its own. Their methods take the session as an `isolated` parameter, so they run on this
+/// actor, and a call from one to another does not suspend.
 actor CallSession {
     /// Timeouts are checked this often, and the conversation is read this often even without an event.
     private static let tick = Duration.seconds(1)
@@ -16,6 +20,11 @@ actor CallSession {
     nonisolated let id: String
     nonisolated let exchange: Exchange
     nonisolated let changes = Changes()
+    let parties = CallParties()
+    let dialogue = CallerDialogue()
+    let transcriber = CallTranscriber()
+    let detector = MachineDetector()
+    private let views = CallViews()
     var stored: StoredCall {
         didSet {
             guard stored.state != oldValue.state, !isOver else { return }
@@ -25,24 +34,10 @@ actor CallSession {
     }
     private(set) var conversation: Conversation?
     private(set) var routing: RoutingState?
-    var line: CallerLine?
-    var activity: (kind: CallLayout.Activity, task: Task<Void, Never>)?
-    var transcription: Task<Void, Never>?
-    var hasTranscriptionFailed = false
-    /// The field that the caller is entering in a secure flow.
-    var secureStage: String?
     /// The channels that the call no longer needs.
     var leaving: [String] = []
-    var pickUpDeadlines: [String: Date] = [:]
-    /// The command for the latest press of a desk phone's hold key.
-    var holdKey: Task<Void, Never>?
-    var isRingingBack = false
-    /// Whether the dial plan listens to the customer's channel, and what it has reported.
-    var isInDialPlan = false
-    var heard: [String] = []
-    var isOver = false
+    private(set) var isOver = false
     private var saved: StoredCall?
-    private var shown: [String: PhoneCall] = [:]
     private var loop: Task<Void, Never>?
     private var logging: Task<Void, Never>?
     private var readAt: ContinuousClock.Instant?
@@ -85,14 +80,17 @@ actor CallSession {
     func suspend() async {
         save()
         isOver = true
-        for task in [loop, activity?.task, transcription] { task?.cancel() }
+        loop?.cancel()
+        dialogue.cancel()
+        transcriber.cancel()
         await loop?.value
     }
 
     func reread() async throws {
         wakeUp.withLock { $0.rereads = false }
         guard let id = state.conversation else { return }
-        (readAt, reads.started) = (nil, reads.started + 1)
+        readAt = nil
+        reads.started += 1
         let number = reads.started
         let (conversation, routing) = try await exchange.read(id)
         guard state.conversation == id, number > reads.applied else { return }
@@ -100,10 +98,10 @@ actor CallSession {
         self.conversation = conversation
         self.routing = routing
         readAt = .now
-        stored.recordedUnder = [id, conversation.division]
+        stored.recordedUnder = .init(conversation: id, division: conversation.division)
     }
 
-    func forgetConversation() {
+    private func forgetConversation() {
         conversation = nil
         routing = nil
     }
@@ -126,44 +124,44 @@ actor CallSession {
             try await advance()
         } catch let error as TandemError where error.status == 404 && readAt == nil {
             state.conversation = nil
-            state.task = .farewell(CallStep.apology)
+            state.task = .farewell(SpokenText.apology)
         } catch {
             readAt = nil
             exchange.report("a call could not be reported to the cluster", error)
         }
         guard !isOver, !Task.isCancelled, state.conversation == nil || routing != nil else { return }
         do {
-            settleSeats()
-            try await connectParties()
-            noteCampaignProgress()
-            try await applyMedia()
+            CallGuests.settleSeats(in: self)
+            try await parties.connectAll(in: self)
+            CampaignTracker.noteProgress(in: self)
+            try await CallMedia.apply(in: self)
         } catch {
             exchange.report("a call could not be changed in Asterisk", error)
         }
         stored.record.update(state, layout, conversation?.attributes ?? [:], now: now)
         meterCall()
         save()
-        show()
-        await reportDirectUsers()
+        views.publish(in: self)
+        await ClusterReports.reportDirectUsers(in: self)
     }
 
     private func advance() async throws {
         if wakeUp.withLock({ $0.rereads }) || readAt.map({ .now - $0 > Self.rereadInterval }) ?? true {
             try await reread()
         }
-        try await abandonIfOverdue()
+        try await CampaignTracker.abandonIfOverdue(in: self)
         for _ in 0..<Self.stepLimit {
             meterCall()
-            settleSeats()
-            await stopActivity(unless: layout.activity)
-            if activity == nil { try await createConversation() }
-            if activity == nil { try await submitMessage() }
-            let hasVoicemail = activity == nil && stored.voicemail != nil
-            if hasVoicemail { _ = try await submitVoicemail() }
+            CallGuests.settleSeats(in: self)
+            await dialogue.stop(unless: layout.activity, in: self)
+            if dialogue.isIdle { try await ClusterReports.createConversation(in: self) }
+            if dialogue.isIdle { try await CallerVoicemail.submitMessage(in: self) }
+            let hasVoicemail = dialogue.isIdle && stored.voicemail != nil
+            if hasVoicemail { _ = try await CallerVoicemail.submitVoicemail(in: self) }
             if hasVoicemail || routing == nil { try await reread() }
             guard let step = CallStep(state, routing) else { return }
             let before = (state, routing)
-            try await perform(step)
+            try await CallSteps.perform(step, in: self)
             guard !isOver else { return }
             try await reread()
             // The cluster has not caught up yet, and its event follows.
@@ -188,13 +186,13 @@ actor CallSession {
             exchange.vacate(caller)
         }
         for seat in state.parties.keys { state.parties[seat]?.enter(.gone, now: now) }
-        await stopActivity(unless: nil)
-        try await submitMessage()
+        await dialogue.stop(unless: nil, in: self)
+        try await CallerVoicemail.submitMessage(in: self)
         // A second hang-up could replace the cause before Asterisk has sent it.
         leaving += state.parties.values.compactMap(\.channel).filter { $0 != caller }
-        try await applyMedia()
-        await reportDirectUsers()
-        try await finishCampaignCall()
+        try await CallMedia.apply(in: self)
+        await ClusterReports.reportDirectUsers(in: self)
+        try await CampaignTracker.finish(in: self)
         stored.record.finish(state, conversation?.attributes ?? [:], now: now)
         log()
         meterCall()
@@ -209,52 +207,85 @@ actor CallSession {
             all.index(nil, replacing: state)
             all.calls[id] = nil
         }
-        show()
+        views.publish(in: self)
     }
 
     private func meterCall() {
         stored.meter.update(state, layout, division: conversation?.division ?? stored.campaign?.division, now: now)
     }
 
-    /// Tells the users whose view of the call has changed.
-    private func show() {
-        var views: [String: PhoneCall] = [:]
-        for user in state.parties.values.compactMap(\.user) { views[user] = view(for: user) }
-        for user in Set(views.keys).union(shown.keys) where views[user] != shown[user] {
-            exchange.refreshPhone(of: user)
-        }
-        shown = views
-    }
-
     /// Stores the record in the background, so that no call waits for PostgreSQL.
     private func log() {
-        guard stored.recordedUnder.count == 2 else { return }
+        guard let conversation = stored.recordedUnder.conversation, let division = stored.recordedUnder.division else {
+            return
+        }
         logging = Task { [earlier = logging, stored, exchange] in
             await earlier?.value
             do {
                 try await CallLog(services: exchange.services).save(
-                    stored.record, of: stored.recordedUnder[0], in: stored.recordedUnder[1])
+                    stored.record, of: conversation, in: division)
             } catch {
                 if Problem(error).status != 409 { exchange.report("a call's record was not stored", error) }
             }
         }
     }
 
-    /// Lets the cluster keep other calls away from users who are on a call that it did not route.
-    private func reportDirectUsers() async {
-        let parties = ([.customer, .guest] + state.members + state.candidates).compactMap { state.parties[$0] }.filter {
-            $0.isLive && $0.phase != .new
+    /// Takes the caller to one of the centre's queues or attendants, as if it had dialled that number.
+    func route(to number: AssignedNumber) {
+        remove(.guest)
+        if stored.recordedUnder.conversation != nil {
+            // The call gets another conversation, and so another record.
+            stored.record.finish(state, conversation?.attributes ?? [:], now: now)
+            save()
+            stored.serial += 1
+            stored.record = CallRecord(
+                id: "\(id)-\(stored.serial)", direction: CallState.Direction.inbound.rawValue, startedAt: now)
         }
-        let users = Set(parties.filter { $0.channel != nil }.compactMap(\.user))
-        for user in users.symmetricDifference(stored.directUsers) {
-            do {
-                let _: Empty = try await exchange.cluster.put(
-                    ["agents", user, "direct-call"], ["active": users.contains(user)])
-            } catch {
-                // Not every user is an agent.
-                guard (error as? TandemError)?.status == 404 else { continue }
-            }
-            stored.directUsers.formSymmetricDifference([user])
-        }
+        forgetConversation()
+        stored.recordedUnder = .init()
+        stored.speech = number.speech
+        stored.flow = nil
+        dialogue.forgetLine()
+        state.ownNumber = number.number
+        state.task = .reception
+        state.holder = nil
+        state.recorder = nil
+        state.guestRole = .destination
+        state.inviter = nil
+    }
+
+    /// The divisions whose outbound routes the call may use.
+    var divisions: [String] { [conversation?.division ?? stored.speech.division].compactMap(\.self) }
+
+    /// Takes a party out of the call. Its channel is hung up once no bridge has it.
+    func remove(_ seat: Seat) {
+        if let channel = state.parties.removeValue(forKey: seat)?.channel { leaving.append(channel) }
+    }
+
+    func detach(_ task: CallState.CallerTask?) {
+        if task != nil { remove(.guest) }
+        state.conversation = nil
+        state.task = task
+        state.guestRole = .destination
+        state.inviter = nil
+    }
+
+    // The entry points of the parts whose state only this actor may use.
+
+    var isInDialPlan: Bool { detector.isListening }
+
+    func handle(_ event: ARIEvent, of channel: String) async { await parties.handle(event, of: channel, in: self) }
+    func lose(browser channel: String) { parties.lose(browser: channel, in: self) }
+    func view(for user: String) -> PhoneCall? { views.view(for: user, in: self) }
+
+    func show(secureStage stage: String?) {
+        dialogue.secureStage = stage
+        wake()
+    }
+
+    func transcribed(
+        _ result: Result<String, any Error>, isCustomer: Bool, in conversation: String, after count: Int
+    ) async {
+        await transcriber.store(result, isCustomer: isCustomer, of: conversation, after: count, in: self)
     }
 }

@@ -2,9 +2,8 @@ import Accounts
 import Asterisk
 import CallControl
 import Foundation
-import JSONDocuments
-import Recordings
 import PhoneSetup
+import Recordings
 
 /// The file of a call in progress. It is beside Asterisk, so that calls outlast the applications and need no database.
 struct StoredCall: VersionedFile, Equatable, Sendable {
@@ -18,6 +17,16 @@ struct StoredCall: VersionedFile, Equatable, Sendable {
     struct Recording: Codable, Equatable {
         let part: RecordingPart
         let owner: RecordingOwner
+    }
+
+    /// The conversation and the division under which the record is stored. The file has a list of both, or none.
+    struct RecordedUnder: Codable, Equatable {
+        var conversation: String?
+        var division: String?
+
+        func encode(to encoder: any Encoder) throws {
+            try [conversation, division].compactMap(\.self).encode(to: encoder)
+        }
     }
 
     static let version = 1
@@ -38,8 +47,7 @@ struct StoredCall: VersionedFile, Equatable, Sendable {
     var meter: CallMeter
     var campaign: CampaignCall?
     var record: CallRecord
-    /// The conversation and the division under which the record is stored.
-    var recordedUnder: [String] = []
+    var recordedUnder = RecordedUnder()
     /// The users whom the cluster knows to be on this call without a conversation.
     var directUsers: Set<String> = []
     /// Makes the names of channels and idempotency keys unique.
@@ -87,7 +95,7 @@ struct StoredCall: VersionedFile, Equatable, Sendable {
 
     /// Applies the changes in Asterisk whose events were missed.
     /// - Parameter channels: whether each of Asterisk's channels has been answered.
-    mutating func reconcile(channels: [String: Bool], bridges: [JSONValue], now: Date) {
+    mutating func reconcile(channels: [String: Bool], bridges: [ARIBridge], now: Date) {
         for (seat, party) in state.parties {
             guard let channel = party.channel else { continue }
             if channels[channel] == nil, case .agent = seat, !party.wasUp {
@@ -102,7 +110,7 @@ struct StoredCall: VersionedFile, Equatable, Sendable {
             }
         }
         media.listeners = media.listeners.filter { channels[$0.key] != nil }
-        let actual = bridges.map { ($0["id"]?.text ?? "", Set($0["channels"]?.list?.compactMap(\.text) ?? [])) }
+        let actual = bridges.map { ($0.id, $0.channels) }
         media.bridges = Dictionary(actual.filter { media.bridges[$0.0] != nil }) { first, _ in first }
         // A call that has not left yet is checked again.
         if campaign?.progress.legs == 0 { campaign?.progress.isCleared = false }
@@ -110,6 +118,15 @@ struct StoredCall: VersionedFile, Equatable, Sendable {
         if state.holder.flatMap({ state.parties[$0]?.trunk }) != nil { state.holder = nil }
         // A secure flow keeps nothing that would let it continue.
         if case .secureFlow = state.task { state.task = .secureStop }
+    }
+}
+
+extension StoredCall.RecordedUnder {
+    init(from decoder: any Decoder) throws {
+        var list = try decoder.unkeyedContainer()
+        guard !list.isAtEnd else { return }
+        conversation = try list.decode(String.self)
+        division = try list.decode(String.self)
     }
 }
 

@@ -1,0 +1,85 @@
+import CallControl
+import FlowEngine
+import FlowRuns
+import Foundation
+import JSONDocuments
+import PhoneSetup
+import TandemSDK
+
+/// Runs a flow for a caller.
+struct CallerFlows {
+    /// A flow is continued this often after a failure of the database or the cluster.
+    private static let flowAttempts = 4
+
+    let line: CallerLine
+
+    /// A flow that cannot run leaves the caller in its fallback queue.
+    func run(in session: isolated CallSession) async throws {
+        for attempt in 1...Self.flowAttempts {
+            do {
+                if attempt > 1 { try await session.reread() }
+                guard let conversation = session.conversation, conversation.state == "selfService",
+                    let program = try await session.exchange.flows.usableProgram(
+                        session.stored.flow, for: conversation.division)
+                else { break }
+                try await session.exchange.flows.run(
+                    program, on: conversation, line: FlowLine(session: session, line: line, agent: nil))
+                try await session.reread()
+                break
+            } catch {
+                try Task.checkCancellation()
+                session.exchange.report("a call's flow was interrupted", error)
+                try await Task.sleep(for: .milliseconds(500))
+            }
+        }
+        if let conversation = session.conversation { try await session.exchange.flows.fallBack(conversation) }
+    }
+
+    /// Runs a flow in memory only, for an agent who waits. It cannot route the call, and ends at a step that would.
+    func runSecureFlow(
+        _ id: String, inputs: [String: String], agent: String, key: String, in session: isolated CallSession
+    ) async throws {
+        guard let conversation = session.conversation,
+            let program = try await session.exchange.flows.program(id, for: conversation.division)
+        else {
+            return
+        }
+        let caller = FlowLine(session: session, line: line, agent: agent)
+        var attributes: [String: String] { conversation.attributes.merging(session.stored.record.attributes) { $1 } }
+        var context = try await session.exchange.flows.context(of: conversation)
+        context = context.setting(
+            "conversation", to: context["conversation"]?.setting("attributes", to: .init(texts: attributes)))
+        var progress = program.start(context: context, inputs: .init(texts: inputs), now: session.now)
+        for turn in 0... {
+            var input: FlowInput?
+            for action in progress.actions {
+                switch action {
+                case .say(let text, let choices):
+                    await line.say(Listening.prompt(text, choices: choices, isFromBot: false))
+                case .setAttributes(let changed): session.stored.record.attributes.merge(changed) { $1 }
+                case .warning(_, let text), .fail(_, let text): session.exchange.refreshPhone(of: agent, notice: text)
+                case .startTimer(let seconds) where progress.state.status == .timer:
+                    try await Task.sleep(for: .seconds(min(seconds, 60)))
+                    input = .timeout
+                case .request(.lookup(.bot)): input = .result(.failure("A secure flow cannot use a bot."))
+                case .request(.lookup(let lookup)):
+                    input = .result(await session.exchange.flows.perform(lookup, division: program.flow.division))
+                case .request(.call(let request)):
+                    guard case .payment = request else { return }
+                    input = .result(try await caller.perform(request, attributes: attributes, key: "\(key)-\(turn)"))
+                default: break
+                }
+            }
+            session.wake()
+            if var listening = program.listening(in: progress.state) {
+                listening.acceptsSpeech = false
+                listening.needsSpeech = false
+                session.dialogue.secureStage = "question"
+                input = try await line.listen(listening)
+            }
+            guard let input else { return }
+            try Task.checkCancellation()
+            progress = program.step(progress.state, input, now: session.now)
+        }
+    }
+}

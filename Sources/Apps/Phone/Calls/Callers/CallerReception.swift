@@ -1,0 +1,161 @@
+import CallControl
+import FlowRuns
+import JSONDocuments
+import PhoneSetup
+import TandemSDK
+
+/// The start of a call: the service line's hours, the greeting, consent to recording, and the menu.
+struct CallerReception {
+    private static let menuAttempts = 3
+    /// The transfers from one of the centre's closed lines to another.
+    private static let hopLimit = 3
+    private static let answerSeconds = 5
+
+    let line: CallerLine
+
+    /// Returns the task that follows; nil once the call has a conversation or a guest.
+    func receive(hops: Int = 0, in session: isolated CallSession) async throws -> CallState.CallerTask? {
+        guard session.state.conversation == nil, session.state.guest?.isUp != true else { return nil }
+        guard let number = session.exchange.plans.latest.numbers[session.state.ownNumber ?? ""] else {
+            return .farewell(SpokenText.apology)
+        }
+        guard number.isRouted else { return try await attend(to: number, hops: hops, in: session) }
+        var body = JSONValue.fields([
+            "queue": number.queue.map(JSONValue.text), "serviceLine": number.serviceLine.map(JSONValue.text),
+        ])
+        var menu: JSONValue?
+        var isOpen = true
+        if let serviceLine = number.serviceLine {
+            let reception = try await session.exchange.cluster.json(
+                "service-lines/\(serviceLine)/evaluate", posting: [:])
+            if let action = reception["action"] {
+                let greeting = reception["state"] == "emergency" ? number.emergencyGreeting : number.closedGreeting
+                let isFinal = action["kind"] != "transfer"
+                if let text = action["text"]?.text ?? greeting ?? (isFinal ? SpokenText.closed : nil) {
+                    await line.say(text)
+                }
+                try await line.finishSpeaking()
+                if hops < Self.hopLimit,
+                    case .routed(let other) = session.exchange.plans.latest.destination(
+                        of: action["number"]?.text ?? "", from: nil)
+                {
+                    session.state.ownNumber = other.number
+                    session.stored.speech.division = other.division
+                    return try await receive(hops: hops + 1, in: session)
+                }
+                guard action["kind"] == "transfer", action["queue"] != nil else {
+                    return try await turnAway(by: action, from: serviceLine, in: session)
+                }
+                isOpen = false
+            } else if number.flow == nil {
+                menu = try await session.exchange.cluster.json("service-lines/\(serviceLine)")["menu"]
+            }
+        }
+        if isOpen, let greeting = number.greeting { await line.say(greeting) }
+        session.state.recording = try await consent(to: number.recording)
+        if let menu, let keys = try await choose(in: menu) {
+            body = body.setting("menuKeys", to: .text(keys))
+        }
+        if isOpen, let flow = number.flow,
+            (try? await session.exchange.flows.usableProgram(flow, for: number.division)) != nil
+        {
+            session.stored.flow = flow
+            body = body.setting("lease", to: try JSONParser.parse(TandemJSON.encode(FlowChannel.lease)))
+        } else {
+            try await line.finishSpeaking()
+        }
+        session.stored.pendingRequest =
+            CallbackBooking.origin(body, phone: session.state.customer.number, in: session).setting(
+                "mediaType", to: "voice"
+            ).setting(
+                "externalId", to: .text(session.stored.record.id)
+            ).encoded
+        try await ClusterReports.createConversation(in: session)
+        return nil
+    }
+
+    /// Serves the caller of an attendant, or of an unassigned number.
+    private func attend(
+        to number: AssignedNumber, hops: Int, in session: isolated CallSession
+    ) async throws -> CallState.CallerTask? {
+        guard let attendant = session.exchange.plans.latest.attendants[number.attendant ?? ""] else {
+            return .farewell(number.unassignedMessage ?? SpokenText.apology)
+        }
+        guard session.state.guest == nil else { return nil }
+        if let greeting = number.greeting { await line.say(greeting) }
+        let destination = try await session.exchange.plans.latest.destination(
+            of: CallerAttendant(line: line).ask(attendant, in: session), from: session.divisions)
+        try await line.finishSpeaking()
+        if case .routed(let other) = destination, hops < Self.hopLimit {
+            session.state.ownNumber = other.number
+            session.stored.speech.division = other.division
+            return try await receive(hops: hops + 1, in: session)
+        }
+        guard let guest = CallGuests.guest(for: destination, hasFallback: true, in: session) else {
+            return .farewell(SpokenText.apology)
+        }
+        session.state.parties[.guest] = guest
+        session.state.guestRole = .destination
+        return nil
+    }
+
+    private func turnAway(
+        by action: JSONValue, from serviceLine: String, in session: isolated CallSession
+    ) async throws -> CallState.CallerTask? {
+        // The cluster refuses this, and counts the caller as turned away.
+        let refused: JSONValue = ["mediaType": "voice", "serviceLine": .text(serviceLine)]
+        if let opened = try? await session.exchange.cluster.json("conversations", posting: refused, key: session.id)[
+            "id"]?.text
+        {
+            try await session.exchange.cluster.abandonConversation(opened)
+        }
+        if let number = action["number"]?.text {
+            return try await CallGuests.forward(to: number, on: line, in: session) == nil
+                ? nil : .farewell(SpokenText.apology)
+        }
+        guard action["kind"] == "callback" else {
+            return .farewell(action["text"] == nil ? SpokenText.goodbye : nil)
+        }
+        await line.say(SpokenText.closedCallbackOffer)
+        guard try await line.keys(upTo: 1, seconds: Self.answerSeconds) == "1",
+            let number = try await CallbackBooking(line: line).askNumber(in: session)
+        else { return .farewell(SpokenText.goodbye) }
+        let callback: JSONValue = [
+            "serviceLine": .text(serviceLine), "number": .text(number), "externalId": .text(session.id),
+        ]
+        return .farewell(
+            try await CallbackBooking.bookCallback(callback, to: number, in: session) == nil
+                ? SpokenText.apology : SpokenText.callbackPromise)
+    }
+
+    /// The notice cannot be skipped, and silence is no consent.
+    private nonisolated(nonsending) func consent(
+        to recording: AssignedNumber.Recording
+    ) async throws -> CallState.Recording {
+        switch recording {
+        case .off: return .off
+        case .announce: return try await line.announce(SpokenText.recordingNotice) ? .on : .off
+        case .ask:
+            await line.say(SpokenText.recordingQuestion)
+            return try await line.keys(upTo: 1, seconds: Self.answerSeconds) == "1" ? .on : .refused
+        }
+    }
+
+    /// Returns the chosen keys; nil if the caller does not reach a final option, and so goes to the line's own queue.
+    private nonisolated(nonsending) func choose(in menu: JSONValue) async throws -> String? {
+        let options = (menu["options"]?.list ?? []).map {
+            (key: $0["digit"]?.text ?? "\($0["digit"]?.integer ?? 0)", option: $0)
+        }
+        for _ in 0..<Self.menuAttempts {
+            await line.say(
+                options.map { SpokenText.option($0.option["name"]?.text ?? "", key: $0.key) }.joined(separator: " "))
+            guard let key = try await line.keys(upTo: 1, seconds: Self.answerSeconds) else { continue }
+            if let chosen = options.first(where: { $0.key == key }) {
+                guard let next = chosen.option["menu"] else { return key }
+                return try await choose(in: next).map { key + $0 }
+            }
+            await line.say(SpokenText.unknownOption)
+        }
+        return nil
+    }
+}

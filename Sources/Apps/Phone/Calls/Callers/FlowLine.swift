@@ -1,0 +1,53 @@
+import AppCore
+import CallControl
+import FlowEngine
+import FlowRuns
+import Payments
+import TandemSDK
+
+/// A call as flows and payments use it.
+struct FlowLine: CallLine, Keypad {
+    private static let cardSeconds = 15
+
+    let session: CallSession
+    let line: CallerLine
+    /// The agent who waits for the flow.
+    let agent: String?
+
+    func say(_ text: String) async { await line.say(text) }
+    func finishSpeaking() async throws { try await line.finishSpeaking() }
+    func listen(_ listening: Listening) async throws -> FlowInput { try await line.listen(listening) }
+    func show(stage: String) async { await session.show(secureStage: stage) }
+
+    func ask(_ question: CardEntry.Question) async throws -> String? {
+        for text in question.texts { await line.say(text) }
+        return try await line.keys(upTo: question.maximumKeys, seconds: Self.cardSeconds)?.replacing("*", with: ".")
+    }
+
+    func perform(_ request: CallRequest, attributes: [String: String], key: String) async throws -> FlowResult {
+        switch request {
+        case .forward(let number):
+            return try await CallGuests.forward(to: number, on: line, in: session).map(FlowResult.failure)
+                ?? FlowResult()
+        case .optOut:
+            return try await CampaignTracker.optOut(in: session)
+                ? FlowResult() : .failure("The customer's number is withheld.")
+        case .voicemail(let queue):
+            return try await CallerVoicemail(line: line).takeVoicemail(for: queue, in: session)
+                ? FlowResult() : .failure("The caller gave no number, or the queue refused the callback.")
+        case .payment(let application, let amount, let reference):
+            guard let conversation = await session.conversation else { throw CancellationError() }
+            try await line.prepareDigits()
+            let payment = PaymentSession(
+                session.exchange.services, conversation: conversation.id, division: conversation.division, agent: agent)
+            let isVerified = attributes[Authentication.attribute] == Authentication.verified.rawValue
+            let result = try await payment.take(
+                application: application, amount: amount, reference: reference, isVerified: isVerified, key: key,
+                on: self)
+            // Digits that the caller is still typing must not reach the next question, which has a transcript.
+            if result.exit == "next" { await line.clearKeys() } else { try await line.discardKeys() }
+            await session.show(secureStage: nil)
+            return result
+        }
+    }
+}

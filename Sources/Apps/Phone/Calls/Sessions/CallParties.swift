@@ -1,0 +1,258 @@
+import Asterisk
+import CallControl
+import Foundation
+import JSONDocuments
+import PhoneSetup
+import Synchronization
+import TandemSDK
+
+/// Rings the phones of a call, and follows their events.
+final class CallParties {
+    /// A user's browser gets this long to connect, and this long to come back after a reload.
+    private static let browserWait: TimeInterval = 6
+    private static let reloadWait: TimeInterval = 15
+    private static let ringSeconds = 45
+    /// A trunk that does not respond is given up a little before this.
+    private static let trunkWait: TimeInterval = 9
+    /// An agent who has accepted in the desktop gets this long to pick up the desk phone.
+    private static let pickUpSeconds: TimeInterval = 20
+    /// A callback waits this long for its customer's earlier call to end.
+    private static let hangUpWait: TimeInterval = 15
+
+    private var pickUpDeadlines: [String: Date] = [:]
+    /// The command for the latest press of a desk phone's hold key.
+    private var holdKey: Task<Void, Never>?
+    private var isRingingBack = false
+
+    func handle(_ event: ARIEvent, of channel: String, in session: isolated CallSession) async {
+        guard let seat = session.state.seat(ofChannel: channel), let party = session.state.parties[seat] else { return }
+        switch event {
+        case .entered(_, let arguments) where arguments.first == "heard":
+            session.detector.didReturn(with: Array(arguments.dropFirst()), in: session)
+        case .entered where !party.isUp: answered(seat, in: session)
+        case .left: ended(seat, on: channel, sipStatus: nil, in: session)
+        case .destroyed(_, let status): ended(seat, on: channel, sipStatus: status, in: session)
+        case .keyPressed(_, let key) where seat == .customer: await session.dialogue.line?.press(key)
+        case .playbackFinished(_, let playback, let isFailure):
+            await session.dialogue.line?.didFinish(playback, isFailure: isFailure)
+        case .holdChanged(_, true)
+        where session.state.conversation == nil && session.state.holder == nil && !session.state.isGuestAside:
+            session.state.holder = seat
+        case .holdChanged(_, false) where session.state.holder == seat: session.state.holder = nil
+        case .holdChanged(_, let isHeld):
+            guard case .agent(let agent) = seat, agent == session.routing?.owner else { return }
+            // In order, and whatever the last known state is. The cluster refuses a command that does not apply.
+            holdKey = Task { [earlier = holdKey] in
+                await earlier?.value
+                try? await ClusterReports.setHold(isHeld, by: agent, in: session)
+            }
+        default: break
+        }
+    }
+
+    private func ended(_ seat: Seat, on channel: String, sipStatus: Int?, in session: isolated CallSession) {
+        guard let party = session.state.parties[seat], party.phase == .ringing, channel.hasPrefix(session.id) else {
+            return session.state.parties[seat]?.enter(.gone, now: session.now) ?? ()
+        }
+        var failure = Party.Failure(status: sipStatus ?? 0)
+        // A campaign's call that may have rung is not repeated on another trunk.
+        if failure == nil, seat == .customer, session.stored.campaign != nil, session.now > party.since + Self.trunkWait
+        {
+            failure = sipStatus == 408 ? .noAnswer : .failed
+        }
+        if let failure {
+            session.state.parties[seat]?.enter(.gone, because: failure, now: session.now)
+        } else {
+            retry(seat, in: session)
+        }
+    }
+
+    func lose(browser channel: String, in session: isolated CallSession) {
+        guard let seat = session.state.seat(ofChannel: channel), var party = session.state.parties[seat] else { return }
+        party.channel = nil
+        party.enter(party.user == nil ? .gone : .new, now: session.now)
+        session.state.parties[seat] = party
+    }
+
+    private func answered(_ seat: Seat, in session: isolated CallSession) {
+        session.state.parties[seat]?.enter(.up, now: session.now)
+        guard seat == .customer, session.state.conversation != nil, session.state.recording == .on,
+            session.state.direction != .inbound
+        else {
+            return
+        }
+        session.state.task = .notice
+    }
+
+    /// Adds and removes agents as the layout says, and calls every party that is due.
+    func connectAll(in session: isolated CallSession) async throws {
+        guard session.state.customer.isLive else { return }
+        let wanted = session.layout.agents
+        for case .agent(let agent) in session.state.parties.keys where wanted[agent] == nil {
+            session.remove(.agent(agent))
+            pickUpDeadlines[agent] = nil
+        }
+        for (agent, need) in wanted {
+            // An offer can ring for longer than one call to the phone does.
+            if need == .ring, session.state.parties[.agent(agent)]?.failure == .noAnswer {
+                session.remove(.agent(agent))
+            }
+            let party = session.state.parties[.agent(agent)]
+            let ringsDesk =
+                session.exchange.browsers.channel(of: agent) == nil
+                && session.exchange.plans.latest.phone(of: agent) != nil
+            // A browser answers a campaign's call by itself.
+            let answers =
+                session.stored.campaign?.deadline != nil && session.exchange.browsers.channel(of: agent) != nil
+            if party == nil, need == .join || ringsDesk || answers {
+                session.state.parties[.agent(agent)] = Party(user: agent, now: session.now)
+            }
+            guard let party, party.phase == .ringing else { continue }
+            if need == .ring { pickUpDeadlines[agent] = session.now + Self.pickUpSeconds }
+            if session.now > pickUpDeadlines[agent] ?? party.since + Self.pickUpSeconds {
+                session.state.parties[.agent(agent)]?.enter(.gone, because: .noAnswer, now: session.now)
+            }
+        }
+        for seat in session.state.parties.keys { try await connect(seat, in: session) }
+        try await answerCaller(in: session)
+    }
+
+    /// A caller is answered for a flow or a queue at once, and otherwise when the called party is.
+    private func answerCaller(in session: isolated CallSession) async throws {
+        guard session.state.customer.phase == .ringing, let channel = session.state.customer.channel,
+            !channel.hasPrefix(session.id)
+        else {
+            return
+        }
+        guard session.state.direction == .inbound || session.state.task != nil || session.state.guest?.isUp == true
+        else {
+            if session.state.guest?.phase == .ringing, !isRingingBack {
+                isRingingBack = true
+                try await session.exchange.ari.sendIfPresent("POST", "channels/\(channel)/ring")
+            }
+            return
+        }
+        try await session.exchange.ari.sendIfPresent("POST", "channels/\(channel)/answer")
+        session.state.parties[.customer]?.enter(.up, now: session.now)
+    }
+
+    private func connect(_ seat: Seat, in session: isolated CallSession) async throws {
+        guard let party = session.state.parties[seat], party.hunt == nil else { return }
+        let age = session.now.timeIntervalSince(party.since)
+        // Asterisk ends its own calls a little earlier, unless it never got the command.
+        if party.phase == .ringing, age > Double(ringSeconds(of: seat, in: session) + (party.channel == nil ? 0 : 5)),
+            party.channel?.hasPrefix(session.id) != false
+        {
+            session.state.parties[seat]?.enter(.gone, because: .noAnswer, now: session.now)
+        }
+        guard party.phase == .new else { return }
+        // Nobody is called before the user who calls is on the line.
+        let isCallerWaiting =
+            session.state.customer.isUp || session.state.customer.channel?.hasPrefix(session.id) == false
+        if session.state.isCalled(seat), !isCallerWaiting, !party.wasUp { return }
+        if seat == .customer, session.state.conversation != nil, !party.wasUp {
+            guard let owner = session.routing?.owner, session.state.parties[.agent(owner)]?.isUp == true else { return }
+            let isOnLine = session.exchange.directory.withLock { $0.numbers.values.contains(party.number ?? "") }
+            if isOnLine, session.state.direction == .callback, age < Self.hangUpWait { return }
+        }
+        if seat == .customer, await !CampaignTracker.clear(in: session) { return }
+        guard let user = party.user else { return try await dialOutside(seat, in: session) }
+        let isCalled =
+            !party.wasUp && (session.state.isCalled(seat) || (seat == .customer && session.state.conversation != nil))
+        if let channel = session.exchange.browsers.channel(of: user) {
+            if isCalled {
+                let isBusy = session.exchange.browsers.isBusy(channel)
+                return session.state.parties[seat]?.enter(
+                    isBusy ? .gone : .ringing, because: isBusy ? .busy : nil, now: session.now)
+                    ?? ()
+            }
+            if attach(channel, to: seat, in: session) { return }
+        } else if let phone = session.exchange.plans.latest.phone(of: user), !party.wasUp {
+            return try await originate(
+                "PJSIP/\(phone)", for: seat, callerID: shownNumber(to: seat, in: session), trunk: nil, in: session)
+        }
+        if isCalled || age > (party.wasUp ? Self.reloadWait : Self.browserWait) {
+            session.state.parties[seat]?.enter(.gone, because: .failed, now: session.now)
+        }
+    }
+
+    private func ringSeconds(of seat: Seat, in session: isolated CallSession) -> Int {
+        (seat == .customer
+            ? session.stored.campaign?.ringSeconds
+            : session.state.candidates.contains(seat) ? session.state.guest?.hunt?.seconds : nil)
+            ?? Self.ringSeconds
+    }
+
+    /// The number of the party whom this one is to talk with. In a call without a conversation, a consulted party sees the user's.
+    private func shownNumber(to seat: Seat, in session: isolated CallSession) -> String? {
+        let inviter =
+            session.state.conversation == nil && session.state.guestRole == .consult
+            ? session.state.inviter.flatMap(session.state.seat(ofUser:)) : nil
+        return session.state.parties[seat == .customer ? .guest : inviter ?? .customer]?.number
+    }
+
+    /// Returns false if another call uses the browser.
+    func attach(_ channel: String, to seat: Seat, in session: isolated CallSession) -> Bool {
+        guard session.exchange.browsers.claim(channel, for: session.id) else { return false }
+        session.leaving.removeAll { $0 == channel }
+        session.state.parties[seat]?.channel = channel
+        session.state.parties[seat]?.enter(.up, now: session.now)
+        return true
+    }
+
+    private func dialOutside(_ seat: Seat, in session: isolated CallSession) async throws {
+        guard let party = session.state.parties[seat], let number = party.number, let name = party.trunks.first else {
+            return session.state.parties[seat]?.enter(.gone, because: .failed, now: session.now) ?? ()
+        }
+        if session.state.isCalled(seat), session.state.customer.trunk != nil,
+            !session.exchange.mayForward(session.state, to: number)
+        {
+            return session.state.parties[seat]?.enter(.gone, because: .busy, now: session.now) ?? ()
+        }
+        session.state.parties[seat]?.trunks.removeFirst()
+        guard let trunk = session.exchange.plans.latest.trunks[name] else { return }
+        var callerID = session.state.ownNumber.flatMap { $0.hasPrefix("+") ? $0 : nil } ?? trunk.callerId
+        if trunk.passesCallerId, seat != .customer { callerID = shownNumber(to: seat, in: session) ?? callerID }
+        if let name = session.stored.campaign?.callerName { callerID = callerID.map { "\"\(name)\" <\($0)>" } }
+        try await originate(
+            trunk.dialString(name, number: number), for: seat, callerID: callerID, trunk: name, in: session)
+    }
+
+    private func originate(
+        _ endpoint: String, for seat: Seat, callerID: String?, trunk: String?, in session: isolated CallSession
+    ) async throws {
+        session.stored.serial += 1
+        // Asterisk refuses an id that is the start of another.
+        let channel = "\(session.id).\(session.stored.serial).leg"
+        guard trunk.map({ session.exchange.occupy($0, with: channel) }) != false else { return }
+        session.state.parties[seat]?.channel = channel
+        session.state.parties[seat]?.trunk = trunk
+        session.state.parties[seat]?.enter(.ringing, now: session.now)
+        if seat == .customer { session.stored.campaign?.progress.legs += 1 }
+        session.save()
+        var query = [
+            "endpoint": endpoint, "app": ARIClient.application, "timeout": "\(ringSeconds(of: seat, in: session))",
+        ]
+        query["callerId"] = callerID
+        do {
+            // Desk phones that allow it answer a campaign's call by themselves.
+            let answers = seat != .customer && trunk == nil && session.stored.campaign?.deadline != nil
+            let body: JSONValue? =
+                answers ? ["variables": ["PJSIP_HEADER(add,Call-Info)": "<sip:tandem>;answer-after=0"]] : nil
+            try await session.exchange.ari.send("POST", "channels/\(channel)", query, body: body)
+        } catch let refusal as ARIClient.Refusal {
+            // 500 means that the peer is offline.
+            if refusal.status != 500 { session.exchange.report("a call could not be placed", refusal) }
+            if seat == .customer { session.stored.campaign?.progress.legs -= 1 }
+            session.exchange.vacate(channel)
+            retry(seat, in: session)
+        }
+    }
+
+    /// Tries the next trunk, if there is one.
+    private func retry(_ seat: Seat, in session: isolated CallSession) {
+        let hasNext = session.state.parties[seat]?.trunks.isEmpty == false
+        session.state.parties[seat]?.channel = nil
+        session.state.parties[seat]?.enter(hasNext ? .new : .gone, because: hasNext ? nil : .failed, now: session.now)
+    }
+}

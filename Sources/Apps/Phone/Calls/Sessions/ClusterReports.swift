@@ -1,0 +1,84 @@
+import AppCore
+import CallControl
+import JSONDocuments
+import TandemSDK
+
+/// Sends a call's changes to the cluster.
+enum ClusterReports {
+    /// Sends the pending request, which its `externalId` makes safe to repeat. A hang-up does not cancel it, so that its
+    /// conversation is known and gets abandoned.
+    static func createConversation(in session: isolated CallSession) async throws {
+        guard let request = session.stored.pendingRequest else { return }
+        session.save()
+        try await Task {
+            do {
+                session.state.conversation = try await session.exchange.cluster.json(
+                    "conversations", posting: JSONParser.parse(request))["id"]?.text
+            } catch let error as TandemError where (400..<429).contains(error.status ?? 500) {
+                session.stored.pendingRequest = nil
+                throw error
+            }
+            session.stored.pendingRequest = nil
+            if session.state.task == .reception || session.state.task == .screening { session.state.task = nil }
+            session.wake(rereading: true)
+        }.value
+    }
+
+    /// Holds or resumes the conversation in a user's name, with that user's rights.
+    static func setHold(_ isHeld: Bool, by user: String, in session: isolated CallSession) async throws {
+        guard let conversation = session.state.conversation else {
+            throw Problem.conflict("The call has no conversation.")
+        }
+        _ = try await client(of: user, in: session).json(
+            "conversations/\(conversation)/\(isHeld ? "hold" : "resume")", posting: [:])
+        session.wake(rereading: true)
+    }
+
+    static func client(of user: String, in session: isolated CallSession) async throws -> TandemClient {
+        guard let principal = try await session.exchange.principal(of: user) else {
+            throw Problem.forbidden("The user is disabled.")
+        }
+        return session.exchange.services.cluster.client(for: principal)
+    }
+
+    /// Returns false if the conversation has changed, so that the report no longer applies.
+    @discardableResult
+    static func report(
+        _ path: String, _ body: JSONValue = [:], method: String = "POST", by client: TandemClient? = nil,
+        in session: isolated CallSession
+    ) async throws -> Bool {
+        let response = try await (client ?? session.exchange.cluster).send(
+            method, "\(TandemClient.basePath)/\(path)", body: method == "POST" ? body.encoded : nil,
+            headers: [("Idempotency-Key", Signer.randomID())])
+        guard response.status < 300 || [404, 409, 410].contains(response.status) else { throw TandemError(response) }
+        return response.status < 300
+    }
+
+    @discardableResult
+    static func answerOffer(of agent: String, _ answer: String, in session: isolated CallSession) async throws -> Bool {
+        let client = try await client(of: agent, in: session)
+        let offers = try await client.offers(to: agent)
+        guard let offer = offers.first(where: { $0.conversation == session.state.conversation }) else { return false }
+        return try await report("offers/\(offer.offerId)/\(answer)", by: client, in: session)
+    }
+
+    /// Lets the cluster keep other calls away from users who are on a call that it did not route.
+    static func reportDirectUsers(in session: isolated CallSession) async {
+        let parties = ([.customer, .guest] + session.state.members + session.state.candidates).compactMap {
+            session.state.parties[$0]
+        }.filter {
+            $0.isLive && $0.phase != .new
+        }
+        let users = Set(parties.filter { $0.channel != nil }.compactMap(\.user))
+        for user in users.symmetricDifference(session.stored.directUsers) {
+            do {
+                let _: Empty = try await session.exchange.cluster.put(
+                    ["agents", user, "direct-call"], ["active": users.contains(user)])
+            } catch {
+                // Not every user is an agent.
+                guard (error as? TandemError)?.status == 404 else { continue }
+            }
+            session.stored.directUsers.formSymmetricDifference([user])
+        }
+    }
+}
