@@ -277,13 +277,11 @@ let package = Package(
         feature("Website", "CoBrowse", ["Reporting", "WebChat"]),
         feature("Website", "Engagement", ["Desktop", "Reporting", "WebChat", nioPosix]),
         library("Apps/Phone", "Asterisk", ["AppCore", "PhoneAudio", nio, nioPosix, nioHTTP1, nioWebSocket]),
-        library("Apps/Phone", "CallControl"),
+        library("Apps/Phone", "CallControl", ["TandemSDK"]),
         feature("Phone", "PhoneSetup", ["Accounts", "Asterisk", "CallControl", "Flows", hummingbird]),
-        feature("Phone", "Payments", ["Alerts", "FlowEngine"]),
+        feature("Phone", "Payments", ["Alerts", "CallControl", "FlowEngine"]),
         feature("Phone", "Recordings", ["Asterisk", "Desktop", hummingbird]),
-        feature(
-            "Phone", "Calls",
-            ["FlowRuns", "Payments", "Recordings", "Reporting", "PhoneSetup", nioPosix]),
+        feature("Phone", "Calls", ["FlowRuns", "Payments", "Recordings", "Reporting", "PhoneSetup", nioPosix]),
         feature("Colleagues", "PhoneSystems", ["Alerts", "PhoneNumbers", "PhoneSetup"]),
         feature("Colleagues", "Colleagues", ["Mail", "Calls", "PhoneSystems"]),
         feature("Colleagues", "TeamChat", ["MessageStore", "PhoneSetup"]),
@@ -362,7 +360,8 @@ let package = Package(
         test("Apps/BotTests", ["Bots", "Primitives"]),
         test("Apps/PlanningTests", ["Planning"]),
         test(
-            "Apps/CallTests", ["CallControl", "Campaigns", "Pacing", "Payments", "Primitives", "Quality", "PhoneSetup"]),
+            "Apps/CallTests",
+            ["Asterisk", "CallControl", "Campaigns", "Pacing", "Payments", "Primitives", "Quality", "PhoneSetup"]),
         test("Apps/ChannelTests", ["Mail", "MetaChannels", "SMS", "SocialNetworks"]),
         test("Cluster/AcceptanceTests", ["APIClient", "TandemSDK", nioPosix]),
         // No tests of its own, so that it is optimized like what it is held against.

@@ -154,7 +154,7 @@ enum ImportTable {
         "Social": Row(15, adapter + " Alerts FlowRuns Messengers Reporting Sentiment"),
         "SocialNetworks": Row(16, adapter + " HTMLText Social"),
         "MetaChannels": Row(16, adapter + " PhoneNumbers Social"),
-        "CallControl": Row(4, "Foundation"),
+        "CallControl": Row(6, "Foundation TandemSDK"),
         "Asterisk": Row(
             8, "APIClient AppCore Foundation JSONDocuments NIOCore NIOHTTP1 NIOPosix NIOWebSocket PhoneAudio TandemSDK"),
         "PhoneSetup": Row(
@@ -162,7 +162,7 @@ enum ImportTable {
             feature
                 + " Accounts CallControl ConfigurationBatches Asterisk Cryptography Expressions FlowEngine Flows Hummingbird LanguageModels PhoneAudio "
                 + "PhoneNumbers TextAnalysis ChildProcesses"),
-        "Payments": Row(9, feature + " Alerts FlowEngine"),
+        "Payments": Row(9, feature + " Alerts CallControl FlowEngine"),
         "Recordings": Row(10, feature + " Asterisk FileStorage Hummingbird MessageStore PhoneAudio"),
         "Calls": Row(
             13,

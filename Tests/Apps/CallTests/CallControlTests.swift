@@ -1,6 +1,7 @@
 import CallControl
 import Foundation
 import Primitives
+import TandemSDK
 import Testing
 
 private let now = Date(timeIntervalSince1970: 1_800_000_000)
@@ -115,9 +116,9 @@ struct StepTests {
 
     @Test func `a callback reports its outcome`() throws {
         var call = call(.callback)
-        #expect(try CallStep(call, routing("dialing", callback)) == .reportAttempt("connected"))
+        #expect(try CallStep(call, routing("dialing", callback)) == .reportAttempt(.connected))
         call.parties[.customer] = party("customer", .gone, .busy)
-        #expect(try CallStep(call, routing("dialing", callback)) == .reportAttempt("busy"))
+        #expect(try CallStep(call, routing("dialing", callback)) == .reportAttempt(.busy))
     }
 
     @Test func `an agent's hang-up ends the call, and a failed phone returns it to the queue`() throws {
@@ -126,7 +127,7 @@ struct StepTests {
         #expect(try CallStep(call, routing("connected")) == .end)
         #expect(
             try CallStep(call, routing("connected", with: ["bob": "conference"]))
-                == .leave(method: "DELETE", path: "participants/s-ann"))
+                == .leave(.participant(segment: "s-ann")))
         call.parties[.agent("ann")] = party("ann", .gone, .failed)
         #expect(try CallStep(call, routing("connected")) == .connectFailed(agent: "ann"))
     }

@@ -161,7 +161,8 @@ package struct ARIClient: Sendable {
     package func streamAudio(
         of channel: String, hearing: String, as id: String, _ receive: ([UInt8]) async -> Void
     ) async throws {
-        let (snooper, media) = ("\(id).snoop", "\(id).media")
+        let snooper = "\(id).snoop"
+        let media = "\(id).media"
         defer {
             Task {
                 for channel in [snooper, media] { try? await hangUp(channel) }

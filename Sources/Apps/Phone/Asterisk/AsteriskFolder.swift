@@ -21,13 +21,14 @@ package struct AsteriskFolder: Sendable {
     package static let ringing = "ringing"
     /// The dial plan's context for all endpoints.
     package static let context = "tandem"
-    /// The context that listens to an answered call. Its extension `answer` returns the call to the application with the
-    /// result of the machine detection, and `pause` returns it after a machine's greeting.
+    /// The context that listens to an answered call. Its extension `answer` returns the call to the application with
+    /// the result of the machine detection, and `pause` returns it after a machine's greeting.
     package static let listeningContext = "tandem-listen"
     static let modules = """
         res_timing_timerfd res_pjproject res_sorcery_config res_sorcery_memory res_sorcery_astdb res_pjsip \
         res_rtp_asterisk res_rtp_multicast res_srtp res_http_websocket res_websocket_client res_musiconhold res_stasis \
-        res_ari res_pjsip_session res_pjsip_pubsub res_pjsip_sdp_rtp res_pjsip_registrar res_pjsip_authenticator_digest \
+        res_ari res_pjsip_session res_pjsip_pubsub res_pjsip_sdp_rtp res_pjsip_registrar \
+        res_pjsip_authenticator_digest \
         res_pjsip_outbound_authenticator_digest res_pjsip_outbound_registration res_pjsip_endpoint_identifier_user \
         res_pjsip_endpoint_identifier_ip res_pjsip_caller_id res_pjsip_nat res_pjsip_dtmf_info res_stasis_answer \
         res_stasis_playback res_stasis_recording res_stasis_snoop res_ari_model res_ari_events res_ari_channels \

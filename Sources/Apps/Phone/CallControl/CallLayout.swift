@@ -77,17 +77,26 @@ package struct CallLayout: Equatable, Sendable {
         if seat == .customer { activity = sound == .music ? .hold : .ringing } else { sounds[seat] = sound }
     }
 
+    private mutating func enter(_ phase: Phase, _ activity: Activity) {
+        self.phase = phase
+        self.activity = activity
+    }
+
     private mutating func follow(_ routing: RoutingState, _ call: CallState) {
         if routing.isEnded { return activity = call.guest?.isUp == true ? nil : .task(.farewell(nil)) }
-        if routing.state == "selfService" { return (activity, phase) = (.flow, .ivr) }
+        if routing.state == "selfService" { return enter(.ivr, .flow) }
         for agent in routing.alerted { agents[agent] = .ring }
         for agent in routing.accepted where call.parties[.agent(agent)] != nil { agents[agent] = .ring }
-        guard let owner = routing.owner else { return (activity, phase) = (.queue(routing.queue), .queue) }
+        guard let owner = routing.owner else { return enter(.queue, .queue(routing.queue)) }
         // A parked call leaves its agent's phone free for another.
-        guard routing.state != "parked" else { return (activity, phase, agents) = (.hold, .hold, [:]) }
+        guard routing.state != "parked" else {
+            agents = [:]
+            return enter(.hold, .hold)
+        }
         self.owner = owner
         agents[owner] = .join
-        var (team, aside): (Set<Seat>, Set<Seat>) = ([.agent(owner)], [])
+        var team: Set<Seat> = [.agent(owner)]
+        var aside: Set<Seat> = []
         for (agent, role, _) in routing.present where agent != owner {
             agents[agent] = .join
             switch role {

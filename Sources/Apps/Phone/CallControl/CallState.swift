@@ -84,7 +84,10 @@ package struct Party: Codable, Equatable, Sendable {
 
     package mutating func enter(_ next: Phase, because failure: Failure? = nil, now: Date) {
         guard isLive else { return }
-        (phase, since, self.failure, wasUp) = (next, now, failure, wasUp || next == .up)
+        phase = next
+        since = now
+        self.failure = failure
+        wasUp = wasUp || next == .up
     }
 }
 
@@ -162,66 +165,5 @@ package struct CallState: Codable, Equatable, Sendable {
         ([.agent(user), .guest, .customer] + members + candidates).first {
             parties[$0]?.user == user && parties[$0]?.isLive == true
         }
-    }
-}
-
-/// The parts of a conversation that decide its call.
-package struct RoutingState: Decodable, Equatable, Sendable {
-    package struct Participant: Decodable, Equatable, Sendable {
-        package let segment: String
-        package let agent: String?
-        package let role: String
-        package let state: String
-    }
-
-    package struct Segment: Decodable, Equatable, Sendable {
-        package let id: String
-        package let agent: String
-        package let role: String
-        package let state: String
-    }
-
-    package struct Callback: Decodable, Equatable, Sendable {
-        struct Attempt: Decodable, Equatable {
-            let outcome: String
-        }
-
-        package let number: String
-        package let dialMode: String?
-        let attempts: [Attempt]
-    }
-
-    package let state: String
-    package let queue: String
-    package let owner: String?
-    /// `alerting`, `talking` or `held`.
-    let consult: String?
-    let participants: [Participant]?
-    let segments: [Segment]
-    package let callback: Callback?
-    let endReason: String?
-    let transferredTo: String?
-
-    package var isEnded: Bool { state == "ended" }
-    package var isHeld: Bool { state == "held" || state == "parked" }
-    var isDialing: Bool { state == "dialing" }
-
-    /// Whether the customer has been promised a call.
-    package var isToBeCalled: Bool { callback.map { $0.attempts.last?.outcome != "connected" } ?? false }
-
-    /// The agents and supervisors besides the owner who are on the call.
-    var present: [(agent: String, role: String, segment: String)] {
-        (participants ?? []).compactMap { one in
-            one.state == "connected" ? one.agent.map { ($0, one.role, one.segment) } : nil
-        }
-    }
-
-    /// The agents who have accepted, while the conversation may not have learned of it yet.
-    var accepted: [String] { segments.filter { $0.state == "connected" }.map(\.agent) }
-
-    /// The agents at whom an offer rings.
-    package var alerted: Set<String> {
-        let invited = (participants ?? []).filter { $0.state == "alerting" }.compactMap(\.agent)
-        return Set(segments.filter { $0.state == "alerting" }.map(\.agent) + invited)
     }
 }

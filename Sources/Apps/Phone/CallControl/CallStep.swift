@@ -1,5 +1,12 @@
+import TandemSDK
+
 /// The next change that a call needs, after an event of a phone or of the cluster.
 package enum CallStep: Equatable, Sendable {
+    package enum Departure: Equatable, Sendable {
+        case participant(segment: String)
+        case cancelConsult, completeConsult
+    }
+
     /// Hangs up all parties. The cause is for a caller who was not answered.
     case close(cause: Int)
     /// Continues without the conversation.
@@ -11,12 +18,12 @@ package enum CallStep: Equatable, Sendable {
     /// Nobody has answered, and the call goes to a number of a queue or an attendant.
     case overflow(String)
     case abandon, end
-    case reportAttempt(String)
+    case reportAttempt(CallbackOutcome)
     case accept(agent: String), decline(agent: String)
     /// The owner's phone failed, so the customer returns to the queue.
     case connectFailed(agent: String)
     /// A command that takes an agent whose phone is gone out of the conversation.
-    case leave(method: String, path: String)
+    case leave(Departure)
     /// Gives the customer to the guest.
     case handOver
     case dropGuest
@@ -52,7 +59,8 @@ package enum CallStep: Equatable, Sendable {
 
     private static func afterCustomer(_ call: CallState, _ routing: RoutingState) -> CallStep {
         if call.direction == .callback, routing.isDialing {
-            return .reportAttempt(call.customer.wasUp ? "connected" : (call.customer.failure ?? .failed).rawValue)
+            return .reportAttempt(
+                call.customer.wasUp ? .connected : .init(rawValue: (call.customer.failure ?? .failed).rawValue))
         }
         if routing.isEnded || routing.isToBeCalled { return .close(cause: normalClearing) }
         return routing.owner == nil ? .abandon : .end
@@ -68,7 +76,7 @@ package enum CallStep: Equatable, Sendable {
             return routing.endReason == "flowOut" ? .flowOut(queue: routing.queue) : .detach(.farewell(nil))
         }
         if call.direction == .callback, routing.isDialing {
-            if call.customer.isUp { return .reportAttempt("connected") }
+            if call.customer.isUp { return .reportAttempt(.connected) }
         } else if routing.isToBeCalled {
             return call.customer.isUp ? .detach(.farewell(SpokenText.callbackPromise)) : .close(cause: normalClearing)
         }
@@ -89,7 +97,7 @@ package enum CallStep: Equatable, Sendable {
             if agent == routing.owner {
                 if !party.isLive { return afterOwner(agent, party, call, routing) }
             } else if let part = routing.present.first(where: { $0.agent == agent }) {
-                if !party.isLive { return .leave(method: "DELETE", path: "participants/\(part.segment)") }
+                if !party.isLive { return .leave(.participant(segment: part.segment)) }
             } else if routing.alerted.contains(agent) {
                 if party.isUp { return .accept(agent: agent) }
                 if party.failure == .busy { return .decline(agent: agent) }
@@ -101,21 +109,20 @@ package enum CallStep: Equatable, Sendable {
     private static func afterOwner(
         _ agent: String, _ party: Party, _ call: CallState, _ routing: RoutingState
     ) -> CallStep {
-        if routing.isDialing { return .reportAttempt("failed") }
+        if routing.isDialing { return .reportAttempt(.failed) }
         if let consult = routing.consult {
-            return .leave(
-                method: "POST", path: consult == "alerting" ? "consult/cancel" : "consult/complete")
+            return .leave(consult == "alerting" ? .cancelConsult : .completeConsult)
         }
         if routing.present.contains(where: { $0.role == "conference" }),
             let own = routing.segments.last(where: { $0.agent == agent && $0.state == "connected" })
         {
-            return .leave(method: "DELETE", path: "participants/\(own.id)")
+            return .leave(.participant(segment: own.id))
         }
         if call.guest?.isUp == true, call.guestRole != .destination { return .handOver }
         let hasHungUp = party.wasUp && party.failure == nil
         if hasHungUp || call.direction == .outbound { return .end }
         if let invited = routing.participants?.first(where: { $0.state == "alerting" }) {
-            return .leave(method: "DELETE", path: "participants/\(invited.segment)")
+            return .leave(.participant(segment: invited.segment))
         }
         return .connectFailed(agent: agent)
     }

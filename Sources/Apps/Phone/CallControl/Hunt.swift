@@ -113,7 +113,10 @@ extension CallState {
             channels += move(seat, to: .guest)
             inviter = nil
         }
-        if members.isEmpty || inviter.flatMap(seat(ofUser:)) == nil { (guestRole, inviter) = (.destination, nil) }
+        if members.isEmpty || inviter.flatMap(seat(ofUser:)) == nil {
+            guestRole = .destination
+            inviter = nil
+        }
 
         return channels
     }

@@ -35,7 +35,8 @@ package struct MediaState: Codable, Equatable, Sendable {
                 let since = call.parties[.agent(owner)]?.since
             else { continue }
             let id =
-                "\(call.id).\(whispers ? "coach" : "monitor").\(Int(since.timeIntervalSince1970 * 1_000)).\(supervisor).snoop"
+                "\(call.id).\(whispers ? "coach" : "monitor")."
+                + "\(Int(since.timeIntervalSince1970 * 1_000)).\(supervisor).snoop"
             listeners[id] = Listener(target: target, whispers: whispers)
             bridges[id] = [own, id]
         }

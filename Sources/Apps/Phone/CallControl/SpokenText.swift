@@ -58,3 +58,38 @@ package enum SpokenText {
         return "The expected wait is about \(minutes == 1 ? "one minute" : "\(minutes) minutes")."
     }
 }
+
+extension SpokenText {
+    /// The sentences of a card payment.
+    package enum Card {
+        package static let readBack = "You entered:"
+        package static let confirmation = "If that is correct, press 1. To enter it again, press 2."
+        package static let amountQuestion =
+            "Please enter the amount, followed by the hash key. Use star for the decimal point."
+        package static let payInFull = "To pay in full, press only the hash key."
+        package static let numberQuestion = "Please enter your card number, followed by the hash key."
+        package static let expiryQuestion = "Please enter the expiry date as four digits, month and year."
+        package static let codeQuestion = "Please enter the card's security code."
+
+        package static let invalidAmount = "That is not a valid amount."
+        package static let aboveDue = "That is more than the amount due."
+        package static let invalidNumber = "That is not a valid card number."
+        package static let brandRefused = "We do not accept that type of card."
+        package static let invalidDate = "That is not a valid date."
+        package static let expired = "That card has expired."
+        package static let invalidCode = "That is not a valid code."
+
+        package static let processing = "Please wait while we process your payment."
+        package static let declined = "The payment was declined."
+        package static let unconfirmed =
+            "We could not confirm your payment. Please do not pay again until we have checked it."
+        package static let failed = "Sorry, we could not take your payment."
+
+        package static func amountDue(_ amount: String) -> String { "The amount due is \(amount)." }
+        package static func minimum(_ amount: String) -> String { "The minimum is \(amount)." }
+
+        package static func paid(reference: String?) -> String {
+            "Thank you. Your payment was successful." + (reference.map { " Your reference is \($0)." } ?? "")
+        }
+    }
+}

@@ -38,10 +38,7 @@ package enum Calls: Feature, TimelineSource {
 
     /// Lists the parties whom the cluster does not know.
     package static func timeline(of conversation: String, in transaction: Transaction) async throws -> [TimelineEntry] {
-        let records: [CallRecord] = try await transaction.query(
-            "SELECT record FROM calls WHERE conversation = \(conversation) LIMIT 100"
-        ).map { try $0.json("record") }
-        return records.flatMap { record in
+        try await CallLog.records(of: conversation, in: transaction).flatMap { record in
             record.participants.filter { $0.role == .guest }.flatMap { guest in
                 let agent = record.segments.last { $0.agent != nil && $0.startedAt <= guest.joinedAt }?.agent ?? ""
                 let name = [guest.name, guest.number].compactMap(\.self).joined(separator: ", ").replacing(
@@ -67,17 +64,14 @@ package enum Calls: Feature, TimelineSource {
 
     /// Returns the customers' numbers in the calls of these conversations.
     package static func numbers(in conversations: [String], _ database: some SQLExecutor) async throws -> [String] {
-        try await database.query(
-            "SELECT record->>'number' AS number FROM calls WHERE conversation = ANY(\(conversations))"
-        )
-        .compactMap { try $0.optional("number") }
+        try await CallLog.numbers(in: conversations, database)
     }
 
     package static func install(in registry: inout Registry, _ services: Services) throws {
         let exchange = try services.settings.voice.map { try Exchange(services, folder: AsteriskFolder($0)) }
         let relay = PhoneRelay(services: services, local: exchange)
         installedRelay.withLock { $0 = relay }
-        registry.routes += PhoneRoutes(relay: relay).routes + CallLog.routes + CallDetails.routes
+        registry.routes += PhoneRoutes(relay: relay).routes + CallLogRoutes.routes + CallDetailRoutes.routes
         CallDetails.registerReport()
         registry.jobs.append(CallDetails.expiryJob(services))
         if services.settings.servesDemo { registry.routes += DemoCallRoutes(relay: relay).routes }

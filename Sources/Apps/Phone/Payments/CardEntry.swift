@@ -1,3 +1,4 @@
+import CallControl
 import Foundation
 
 /// The dialog that collects an amount and a card. Each field is read back and confirmed.
@@ -20,7 +21,6 @@ package struct CardEntry: Sendable {
     }
 
     private static let attemptLimit = 4
-    private static let confirmation = "If that is correct, press 1. To enter it again, press 2."
 
     package private(set) var field = Field.number
     package private(set) var amount: Money?
@@ -40,14 +40,14 @@ package struct CardEntry: Sendable {
         if due == nil || application.allowsPartPayment { field = .amount }
     }
 
-    package var opening: Step { ask(after: due.map { "The amount due is \($0.spoken)." }) }
+    package var opening: Step { ask(after: due.map { SpokenText.Card.amountDue($0.spoken) }) }
 
     /// Forgets a declined card, and asks for another.
     package mutating func restart() -> Step {
         values = [:]
         field = .number
         failures = 0
-        return ask(after: "The payment was declined.")
+        return ask(after: SpokenText.Card.declined)
     }
 
     /// - Parameter keys: nil after silence.
@@ -83,26 +83,26 @@ package struct CardEntry: Sendable {
         switch field {
         case .amount:
             guard let typed = keys.isEmpty ? due : Money(keys, currency: application.currency) else {
-                return "That is not a valid amount."
+                return SpokenText.Card.invalidAmount
             }
             let minimum = application.minimumAmount.flatMap { Money($0, currency: application.currency) }
-            if let minimum, typed != due, typed.minor < minimum.minor { return "The minimum is \(minimum.spoken)." }
-            if let due, typed.minor > due.minor { return "That is more than the amount due." }
+            if let minimum, typed != due, typed.minor < minimum.minor { return SpokenText.Card.minimum(minimum.spoken) }
+            if let due, typed.minor > due.minor { return SpokenText.Card.aboveDue }
             amount = typed
         case .number:
-            guard CardBrand.isValid(number: keys) else { return "That is not a valid card number." }
+            guard CardBrand.isValid(number: keys) else { return SpokenText.Card.invalidNumber }
             guard CardBrand(number: keys).map(application.cards.contains) == true else {
-                return "We do not accept that type of card."
+                return SpokenText.Card.brandRefused
             }
         case .expiry:
             let today = Calendar(identifier: .gregorian).dateComponents(in: .gmt, from: now)
             guard keys.count == 4, let month = Int(keys.prefix(2)), let year = Int(keys.suffix(2)),
                 (1...12).contains(month)
-            else { return "That is not a valid date." }
-            guard (2_000 + year, month) >= (today.year ?? 0, today.month ?? 0) else { return "That card has expired." }
+            else { return SpokenText.Card.invalidDate }
+            guard (2_000 + year, month) >= (today.year ?? 0, today.month ?? 0) else { return SpokenText.Card.expired }
         case .code:
             guard keys.count == brand?.codeLength, keys.allSatisfy(\.isNumber) else {
-                return "That is not a valid code."
+                return SpokenText.Card.invalidCode
             }
         }
         values[field] = keys
@@ -117,21 +117,21 @@ package struct CardEntry: Sendable {
 
     private var readBack: Question {
         let value = field == .amount ? [amount?.spoken ?? ""] : values[field, default: ""].map(String.init)
-        return Question(texts: ["You entered:"] + value + [Self.confirmation], maximumKeys: 1)
+        return Question(texts: [SpokenText.Card.readBack] + value + [SpokenText.Card.confirmation], maximumKeys: 1)
     }
 
     private var request: Question {
         switch field {
         case .amount:
-            let texts = ["Please enter the amount, followed by the hash key. Use star for the decimal point."]
+            let texts = [SpokenText.Card.amountQuestion]
             return Question(
-                texts: texts + (due == nil ? [] : ["To pay in full, press only the hash key."]), maximumKeys: 12)
+                texts: texts + (due == nil ? [] : [SpokenText.Card.payInFull]), maximumKeys: 12)
         case .number:
-            return Question(texts: ["Please enter your card number, followed by the hash key."], maximumKeys: 32)
+            return Question(texts: [SpokenText.Card.numberQuestion], maximumKeys: 32)
         case .expiry:
-            return Question(texts: ["Please enter the expiry date as four digits, month and year."], maximumKeys: 4)
+            return Question(texts: [SpokenText.Card.expiryQuestion], maximumKeys: 4)
         case .code:
-            return Question(texts: ["Please enter the card's security code."], maximumKeys: brand?.codeLength ?? 3)
+            return Question(texts: [SpokenText.Card.codeQuestion], maximumKeys: brand?.codeLength ?? 3)
         }
     }
 }

@@ -1,4 +1,5 @@
 import AppCore
+import CallControl
 import FlowEngine
 import Foundation
 import JSONDocuments
@@ -31,7 +32,8 @@ package struct PaymentSession: Sendable {
         self.agent = agent
     }
 
-    /// Returns the result for the payment step. A repetition with the same key charges nothing that may have been charged.
+    /// Returns the result for the payment step. A repetition with the same key charges nothing that may have been
+    /// charged.
     package func take(
         application id: String, amount: String?, reference: String?, isVerified: Bool, key: String,
         on keypad: some Keypad
@@ -79,7 +81,7 @@ package struct PaymentSession: Sendable {
                 try await save(payment)
             case .complete:
                 await keypad.show(stage: Self.charging)
-                try await keypad.say("Please wait while we process your payment.")
+                try await keypad.say(SpokenText.Card.processing)
                 (payment, detail) = try await charge(entry, payment, application)
                 step = entry.restart()
             }
@@ -96,15 +98,20 @@ package struct PaymentSession: Sendable {
     ) async throws -> (Payment, String?) {
         let (results, continuation) = AsyncThrowingStream.makeStream(of: (Payment, String?).self)
         Task {
-            var (payment, detail): (Payment, String?) = (before, nil)
+            var payment = before
+            var detail: String?
             payment.state = .charging
             payment.amount = card.amount?.text
             payment.card = card.values[.number].map { String($0.suffix(4)) }
             do { try await save(payment) } catch { return continuation.finish(throwing: error) }
             let gateway = Gateway(application: application, outbound: services.outbound)
             switch await gateway.charge(card, reference: payment.reference, key: "\(payment.id)-\(payment.declines)") {
-            case .paid(let transaction): (payment.state, payment.transaction) = (.paid, transaction)
-            case .failed(let reason): (payment.state, detail) = (.failed, reason)
+            case .paid(let transaction):
+                payment.state = .paid
+                payment.transaction = transaction
+            case .failed(let reason):
+                payment.state = .failed
+                detail = reason
             case .unknown: payment.state = .unknown
             case .declined:
                 payment.declines += 1
@@ -125,10 +132,10 @@ package struct PaymentSession: Sendable {
     private static func announcement(of payment: Payment) -> String {
         switch payment.state {
         case .paid:
-            "Thank you. Your payment was successful." + (payment.reference.map { " Your reference is \($0)." } ?? "")
-        case .declined: "The payment was declined."
-        case .unknown, .charging: "We could not confirm your payment. Please do not pay again until we have checked it."
-        default: "Sorry, we could not take your payment."
+            SpokenText.Card.paid(reference: payment.reference)
+        case .declined: SpokenText.Card.declined
+        case .unknown, .charging: SpokenText.Card.unconfirmed
+        default: SpokenText.Card.failed
         }
     }
 

@@ -30,18 +30,37 @@ package struct Payment: APIModel {
 package struct PaymentStore: PersonalData {
     private static let item: SQL = """
         json_build_object(
-            'id', id, 'application', application, 'agent', agent, 'state', state, 'currency', currency, 'amount', amount,
-            'reference', reference, 'transaction', transaction, 'card', card, 'declines', declines, 'startedAt', started_at) AS item
+            'id', id, 'application', application, 'agent', agent, 'state', state, 'currency', currency,
+            'amount', amount, 'reference', reference, 'transaction', transaction, 'card', card, 'declines', declines,
+            'startedAt', started_at) AS item
         """
 
     let services: Services
 
     package init(_ services: Services) { self.services = services }
 
+    /// Throws at a payment that cannot be read, because a missed one could be charged again.
     package func payments(of conversation: String) async throws -> [Payment] {
         try await services.database.query(
-            "SELECT \(sql: Self.item) FROM payments WHERE conversation = \(conversation) ORDER BY started_at LIMIT 100"
-        ).map { try $0.json("item") }
+            "SELECT * FROM payments WHERE conversation = \(conversation) ORDER BY started_at LIMIT 100"
+        ).decode()
+    }
+
+    func statistics(in period: QueryPeriod, for user: Principal) async throws -> [PaymentStatistics] {
+        let states: [Payment.State] = [.paid, .declined, .abandoned, .failed, .unknown]
+        let counts: [SQL] = states.map {
+            "count(*) FILTER (WHERE state = \($0.rawValue)) AS \(identifier: $0.rawValue)"
+        }
+        return try await services.database.query(
+            """
+            SELECT application, currency, count(*) AS attempts, count(agent) AS assisted, \(sql: counts.joined(", ")),
+                sum(declines) AS declines,
+                coalesce(sum(amount::numeric) FILTER (WHERE state = 'paid'), 0)::text AS value
+            FROM payments
+            WHERE \(sql: period.condition) AND (\(user.seesAllDivisions) OR division = ANY(\(user.divisions)))
+            GROUP BY 1, 2 ORDER BY 1, 2
+            """
+        ).decode()
     }
 
     /// Closes the payments that began before this process, which has lost their cards.
@@ -50,9 +69,9 @@ package struct PaymentStore: PersonalData {
             let rows = try await transaction.query(
                 """
                 UPDATE payments SET state = CASE state WHEN 'charging' THEN 'unknown' ELSE 'abandoned' END
-                WHERE state IN ('entering', 'charging') AND started_at < \(start) RETURNING division, \(sql: Self.item)
+                WHERE state IN ('entering', 'charging') AND started_at < \(start) RETURNING *
                 """)
-            for row in rows { try await alertIfUnknown(row.json("item"), in: row.get("division"), transaction) }
+            for row in rows { try await alertIfUnknown(row.decode(), in: row.get("division"), transaction) }
         }
     }
 
@@ -65,8 +84,9 @@ package struct PaymentStore: PersonalData {
                     \(payment.id), \(conversation), \(division), \(payment.application), \(payment.agent),
                     \(payment.state.rawValue), \(payment.currency), \(payment.amount), \(payment.reference),
                     \(payment.transaction), \(payment.card), \(payment.declines), \(payment.startedAt))
-                ON CONFLICT (id) DO UPDATE SET (state, amount, transaction, card, declines, started_at) = (
-                    excluded.state, excluded.amount, excluded.transaction, excluded.card, excluded.declines, excluded.started_at)
+                ON CONFLICT (id) DO UPDATE SET state = excluded.state, amount = excluded.amount,
+                    transaction = excluded.transaction, card = excluded.card, declines = excluded.declines,
+                    started_at = excluded.started_at
                 """)
             try await alertIfUnknown(payment, in: division, transaction)
         }
@@ -77,7 +97,8 @@ package struct PaymentStore: PersonalData {
         let alert = Alert(
             key: "payments/\(payment.id)", severity: .critical, title: "The outcome of a card payment is unknown",
             detail: "Look for a payment of \(payment.amount ?? "") \(payment.currency) at the gateway of "
-                + "\"\(payment.application)\", whose metadata starts with \(payment.id), before the customer pays again.",
+                + "\"\(payment.application)\", whose metadata starts with \(payment.id), "
+                + "before the customer pays again.",
             audience: .permission(.readPayments, division: division))
         try await AlertInbox(services).raise(alert, in: transaction)
     }
@@ -97,7 +118,8 @@ package struct PaymentStore: PersonalData {
     package func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
         [
             "payments": """
-            SELECT \(sql: Self.item) FROM payments WHERE conversation = ANY(\(conversations)) ORDER BY started_at LIMIT \(limit)
+            SELECT \(sql: Self.item) FROM payments WHERE conversation = ANY(\(conversations))
+            ORDER BY started_at LIMIT \(limit)
             """
         ]
     }

@@ -5,7 +5,8 @@ import PhoneNumbers
 /// A snapshot of the configuration of calls.
 package struct DialPlan: Sendable {
     package enum Destination: Sendable {
-        /// A number that the centre answers itself: that of a queue, a service line or an attendant, or one with a message.
+        /// A number that the centre answers itself: that of a queue, a service line or an attendant, or one with a
+        /// message.
         case routed(AssignedNumber)
         case user(String, number: String)
         case group(String, number: String)

@@ -1,7 +1,6 @@
 import Accounts
 import AppCore
 import Foundation
-import JSONDocuments
 import Synchronization
 import TandemSDK
 
@@ -73,7 +72,12 @@ package final class DialPlans: Sendable {
         } catch {
             guard plan != nil else { throw error }
         }
-        state.withLock { if known.changes > $0.loaded { ($0.plan, $0.loaded) = (plan, known.changes) } }
+        state.withLock {
+            if known.changes > $0.loaded {
+                $0.plan = plan
+                $0.loaded = known.changes
+            }
+        }
         return latest
     }
 
@@ -100,15 +104,19 @@ package final class DialPlans: Sendable {
             return Dictionary(documents.map { (key($0.id, $0.document), $0.document) }) { first, _ in first }
         }
         var plan = DialPlan()
-        (plan.trunks, plan.phones, plan.plans, plan.routes) = try await (all(), all(), all(), all())
+        plan.trunks = try await all()
+        plan.phones = try await all()
+        plan.plans = try await all()
+        plan.routes = try await all()
         plan.numbers = try await all { $1.number }
         plan.queues = try await all { $1.queue }
-        (plan.groups, plan.attendants) = try await (all(), all())
+        plan.groups = try await all()
+        plan.attendants = try await all()
         plan.profiles = try await all { $1.user }
         plan.staff = try await StaffMember.read(in: services.database)
         plan.prompts = try await PromptAudio(services).recorded(among: all())
-        let organization = try? await services.cluster.client(forChannel: PhoneSetup.name).json("organization")
-        plan.country = organization == nil ? country : organization?["country"]?.text
+        let organization = try? await services.cluster.client(forChannel: PhoneSetup.name).organization()
+        plan.country = organization == nil ? country : organization?.country
         return plan
     }
 }

@@ -3,7 +3,8 @@ import Foundation
 /// Finds people by a name that was transcribed from speech, and so may be spelled differently.
 package struct NameMatcher: Sendable {
     /// A name is a candidate from this similarity, if it is within the margin of the best.
-    private static let (threshold, margin) = (0.75, 0.08)
+    private static let threshold = 0.75
+    private static let margin = 0.08
     /// A first or last name alone counts a little less than a whole name.
     private static let partialWeight = 0.88
     private static let wordLimit = 20
@@ -42,8 +43,10 @@ package struct NameMatcher: Sendable {
     }
 
     private static let fillers = Set(
-        "i d m would like want need to speak talk with please can could connect me call calling for looking hello hi yes um uh mr mrs ms miss dr doctor thanks thank you"
-            .split(separator: " ").map(String.init))
+        """
+        i d m would like want need to speak talk with please can could connect me call calling for looking \
+        hello hi yes um uh mr mrs ms miss dr doctor thanks thank you
+        """.split(separator: " ").map(String.init))
 
     private static func words(of text: String) -> [String] {
         text.folding(options: [.caseInsensitive, .diacriticInsensitive], locale: nil).lowercased().split {
@@ -77,7 +80,9 @@ package struct NameMatcher: Sendable {
             row[0] = Double(place + 1)
             for (index, other) in right.enumerated() {
                 let cost: Double = letter == other ? 0 : isVowel(letter) && isVowel(other) ? 0.5 : 1
-                (diagonal, row[index + 1]) = (row[index + 1], min(diagonal + cost, row[index] + 1, row[index + 1] + 1))
+                let above = row[index + 1]
+                row[index + 1] = min(diagonal + cost, row[index] + 1, above + 1)
+                diagonal = above
             }
         }
         return 1 - row[right.count] / Double(length)

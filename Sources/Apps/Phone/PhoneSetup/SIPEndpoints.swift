@@ -14,7 +14,8 @@ package enum SIPEndpoints {
         let host = trunk.host.contains(":") ? "[\(trunk.host)]" : trunk.host
         let peer = "\(host):\(trunk.port ?? (trunk.transport == .tls ? 5_061 : 5_060))"
         let uri = "sip:\(peer)\\;transport=\(trunk.transport)"
-        let (isDigest, credentials) = (trunk.authentication == .digest, trunk.password == nil ? nil : name)
+        let isDigest = trunk.authentication == .digest
+        let credentials = trunk.password == nil ? nil : name
         var options: Options = [
             ("identify_by", isDigest ? "auth_username" : "ip"), ("auth", isDigest ? name : nil),
             ("outbound_auth", credentials), ("transport", trunk.transport.rawValue), ("send_pai", "yes"),

@@ -5,22 +5,12 @@ import Hummingbird
 import JSONDocuments
 import TandemSDK
 
-/// The record of who has had access to recordings, and of what happened to them. It holds ids only, and outlasts erasures.
+/// The record of who has had access to recordings, and of what happened to them. It holds ids only, and outlasts
+/// erasures.
 package struct RecordingAudit {
     package enum Action: String, Choice {
         case play, download, pause, resume, protect, unprotect, archive, restore, export, delete, deleteScreens,
             deletionHeld, readTranscript
-    }
-
-    private struct RecordingAccess: APIModel {
-        static let rules = ["user": FieldRule(note: "The word policy stands for the system.")]
-        let id: Int
-        let time: Date
-        let user: String
-        let action: Action
-        let refused: Bool
-        let conversation: String
-        let recording: String?
     }
 
     package static let purpose = Schema.Field.optional(
@@ -46,24 +36,13 @@ package struct RecordingAudit {
             .get, "/recording-audit", "List accesses to recordings, newest first",
             access: .permission(.readRecordingAudit), query: filters + QueryPeriod.fields + Route.paging
         ) { call, user in
-            let columns = [
-                "conversation": "conversation", "user": "author", "action": "action", "refused": "is_refused",
-            ]
-            var conditions: [SQL] = try [
-                "id < \(call.descendingCursor())", QueryPeriod(call, defaultDays: 3_650).condition(on: "time"),
-            ]
-            conditions += columns.compactMap { name, column in call.query[name].map { "\(raw: column) = \($0)" } }
-            if !user.seesAllDivisions { conditions.append("division = ANY(\(user.divisions + [""]))") }
-            let rows = try await call.services.database.query(
-                "SELECT * FROM recording_audit WHERE \(sql: conditions.joined(" AND ")) ORDER BY id DESC LIMIT \(call.limit + 1)"
-            )
-            let items = try rows.map {
-                try RecordingAccess(
-                    id: $0.get("id"), time: $0.get("time"), user: $0.get("author"),
-                    action: Action(rawValue: $0.get("action")) ?? .play, refused: $0.get("is_refused"),
-                    conversation: $0.get("conversation"), recording: $0.optional("recording"))
-            }
-            return ItemList(items, limit: call.limit) { "\($0.id)" }
+            let cursor = try call.descendingCursor()
+            let filter = RecordingAuditStore.Filter(
+                period: try QueryPeriod(call, defaultDays: 3_650), conversation: call.query["conversation"],
+                user: call.query["user"], action: call.query["action"].flatMap(Action.init),
+                isRefused: call.query["refused"].map { $0 == "true" })
+            return try await RecordingAuditStore(services: call.services).page(
+                filter, for: user, before: cursor, limit: call.limit)
         }
     }
 
@@ -71,20 +50,20 @@ package struct RecordingAudit {
         _ action: Action, of conversation: String, in division: String?, by author: String, recording: String? = nil,
         isRefused: Bool = false, in database: some SQLExecutor
     ) async throws {
-        try await database.query(
-            """
-            INSERT INTO recording_audit (time, author, action, is_refused, conversation, division, recording)
-            VALUES (\(services.now), \(author), \(action.rawValue), \(isRefused), \(conversation), \(division), \(recording))
-            """)
+        try await RecordingAuditStore(services: services).add(
+            action, of: conversation, in: division, by: author, recording: recording, isRefused: isRefused, in: database
+        )
     }
 
-    /// Checks a request for a recording of the conversation `{id}`, and records the access or its refusal before any content leaves.
+    /// Checks a request for a recording of the conversation `{id}`, and records the access or its refusal before any
+    /// content leaves.
     /// - Parameter isVoicemail: lets the conversation's agents play it.
     package func admit(
         _ call: Call, _ user: Principal, to recording: String, exists: Bool, isVoicemail: Bool = false,
         isArchived: Bool = false
     ) async throws {
-        let (id, action): (String, Action) = (call["id"], call.query["purpose"] == "download" ? .download : .play)
+        let id = call["id"]
+        let action: Action = call.query["purpose"] == "download" ? .download : .play
         var refusal: (any Error)?
         do {
             if action == .download {

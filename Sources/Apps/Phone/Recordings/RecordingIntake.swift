@@ -174,12 +174,8 @@ package struct RecordingIntake: Sendable {
         do {
             try await services.database.transaction { transaction in
                 try await ErasedConversations.refuse(conversation, in: transaction)
-                try await transaction.query(
-                    """
-                    INSERT INTO recordings VALUES (
-                        \(part.id), \(conversation), \(part.kind.rawValue), \(part.startedAt), \(length),
-                        \(String(decoding: waveforms, as: UTF8.self))) ON CONFLICT DO NOTHING
-                    """)
+                try await RecordingStore(services).add(
+                    part, of: conversation, samples: length, waveforms: waveforms, in: transaction)
                 for observer in services.providers(of: (any RecordingObserver.Type).self) {
                     try await observer.didStoreRecording(of: conversation, services, in: transaction)
                 }

@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Hummingbird
 import MessageStore
 import PhoneAudio
@@ -18,7 +17,7 @@ enum RecordingRoutes {
                 try await RecordingAudit.requireReader(user, of: call["id"], call.services)
                 return ItemList(
                     try await RecordingStore(call.services).recordings(
-                        where: "conversation = \(call["id"]) AND (kind = 'voicemail' OR \(user.has(.playRecordings)))"))
+                        of: call["id"], onlyVoicemail: !user.has(.playRecordings)))
             },
             Route(
                 .get, "\(path)/{recording}/audio", "Play or download a recording as WAV, with the customer on the left",
@@ -27,8 +26,9 @@ enum RecordingRoutes {
     }
 
     @Sendable private static func download(_ call: Call, _ user: Principal) async throws -> Response {
-        let (id, store) = (call["recording"], RecordingStore(call.services))
-        let found = try await store.recordings(where: "conversation = \(call["id"]) AND id = \(id)").first
+        let id = call["recording"]
+        let store = RecordingStore(call.services)
+        let found = try await store.recording(id, of: call["id"])
         try await RecordingAudit(call.services).admit(
             call, user, to: id, exists: found != nil, isVoicemail: found?.kind == .voicemail,
             isArchived: found?.isArchived == true)

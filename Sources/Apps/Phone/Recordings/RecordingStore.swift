@@ -47,16 +47,30 @@ package struct RecordingStore: Sendable {
         }
     }
 
+    func recordings(of conversation: String, onlyVoicemail: Bool) async throws -> [StoredRecording] {
+        try await rows(where: "conversation = \(conversation) AND (kind = 'voicemail' OR \(!onlyVoicemail))")
+            .decodeReadable(StoredRecording.self, services)
+    }
+
+    func recording(_ id: String, of conversation: String) async throws -> StoredRecording? {
+        try await rows(where: "conversation = \(conversation) AND id = \(id)").first?.decode(StoredRecording.self)
+    }
+
+    /// Throws at a recording that cannot be read, so that an export misses none.
     package func recordings(where condition: SQL) async throws -> [StoredRecording] {
-        try await services.database.query(
-            "SELECT * FROM recordings WHERE \(sql: condition) ORDER BY started_at LIMIT \(Self.listLimit)"
-        ).map {
-            try StoredRecording(
-                id: $0.get("id"), kind: RecordingPart.Kind(rawValue: $0.get("kind")) ?? .call,
-                startedAt: $0.get("started_at"),
-                seconds: $0.get("samples", as: Double.self) / Double(WAV.rate), waveforms: $0.json("waveforms"),
-                isArchived: $0.get("is_archived"))
-        }
+        try await rows(where: condition).decode()
+    }
+
+    /// - Parameter waveforms: JSON.
+    func add(
+        _ part: RecordingPart, of conversation: String, samples: Int, waveforms: [UInt8], in transaction: Transaction
+    ) async throws {
+        try await transaction.query(
+            """
+            INSERT INTO recordings VALUES (
+                \(part.id), \(conversation), \(part.kind.rawValue), \(part.startedAt), \(samples),
+                \(String(decoding: waveforms, as: UTF8.self))) ON CONFLICT DO NOTHING
+            """)
     }
 
     /// The customer is on the left.
@@ -66,7 +80,8 @@ package struct RecordingStore: Sendable {
 
     /// The customer's is the first.
     package func tracks(of recording: StoredRecording) async throws -> [[Int16]] {
-        let (samples, count) = (try await samples(of: recording), recording.waveforms.count)
+        let samples = try await samples(of: recording)
+        let count = recording.waveforms.count
         return (0..<count).map { stride(from: $0, to: samples.count, by: count).map { samples[$0] } }
     }
 
@@ -75,8 +90,10 @@ package struct RecordingStore: Sendable {
     package func setArchived(_ isArchived: Bool, where condition: SQL, in transaction: Transaction) async throws -> Int
     {
         let rows = try await transaction.query(
-            "UPDATE recordings SET is_archived = \(isArchived) WHERE is_archived = \(!isArchived) AND \(sql: condition) RETURNING id"
-        )
+            """
+            UPDATE recordings SET is_archived = \(isArchived)
+            WHERE is_archived = \(!isArchived) AND \(sql: condition) RETURNING id
+            """)
         // Without an archive the files stay where they are, and so in the backups.
         guard services.hasArchive else { return rows.count }
         for id: String in try rows.map({ try $0.get("id") }) {
@@ -95,6 +112,14 @@ package struct RecordingStore: Sendable {
                 try await store(archive: isArchived).delete(Self.key(row.get("id"), isArchived: isArchived))
             }
         }
+    }
+
+    private func rows(where condition: SQL) async throws -> [Row] {
+        try await services.database.query(
+            """
+            SELECT id, kind, started_at, samples::float8 / \(WAV.rate) AS seconds, waveforms, is_archived
+            FROM recordings WHERE \(sql: condition) ORDER BY started_at LIMIT \(Self.listLimit)
+            """)
     }
 
     private func samples(of recording: StoredRecording) async throws -> [Int16] {

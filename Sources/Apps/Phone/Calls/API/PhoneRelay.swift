@@ -49,7 +49,8 @@ struct PhoneRelay: Sendable {
                 ? Problem.unavailable("The instance that carries calls is down.")
                 : .conflict("This centre does not carry calls.")
         }
-        let (id, deadline) = (Signer.randomID(), ContinuousClock.now + Self.timeout)
+        let id = Signer.randomID()
+        let deadline = ContinuousClock.now + Self.timeout
         try await services.database.query(
             "INSERT INTO phone_requests VALUES (\(id), \(services.now), \(try seal(request, id)))")
         try await services.hub.publish(Signal("due", on: Self.topic), onCommitOf: services.database)
@@ -82,10 +83,12 @@ struct PhoneRelay: Sendable {
             let now = services.now
             let rows = try? await services.database.query(
                 """
-                WITH seen AS (INSERT INTO phone_exchange VALUES (true, \(now)) ON CONFLICT (id) DO UPDATE SET seen_at = \(now)),
+                WITH seen AS (INSERT INTO phone_exchange VALUES (true, \(now))
+                    ON CONFLICT (id) DO UPDATE SET seen_at = \(now)),
                 old AS (DELETE FROM phone_requests WHERE time < \(now - 60))
                 UPDATE phone_requests taken SET request = NULL FROM phone_requests own
-                WHERE own.id = taken.id AND own.request IS NOT NULL AND own.time >= \(now - 10) RETURNING own.id, own.request
+                WHERE own.id = taken.id AND own.request IS NOT NULL AND own.time >= \(now - 10)
+                RETURNING own.id, own.request
                 """)
             for row in rows ?? [] { Task { try await respond(to: row.get("request"), id: row.get("id")) } }
         }

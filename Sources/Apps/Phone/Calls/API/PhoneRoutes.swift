@@ -9,7 +9,8 @@ struct PhoneRoutes {
     let relay: PhoneRelay
 
     var routes: [Route] {
-        let (access, relay) = (Access.permission(.usePhone), relay)
+        let access = Access.permission(.usePhone)
+        let relay = relay
         return [
             Route(.get, "/phone", "Read your phone and its calls", access: access) { _, user -> Phone in
                 try await relay.isConfigured() ? relay.send(.phone(user: user.id)) : Phone(isAvailable: false)

@@ -1,6 +1,5 @@
 import AppCore
 import CallControl
-import JSONDocuments
 import PhoneSetup
 import TandemSDK
 
@@ -13,8 +12,7 @@ struct CallbackBooking {
     /// Returns the caller's own number, or one that the caller types.
     func askNumber(in session: isolated CallSession) async throws -> String? {
         if let own = session.state.customer.number, own.hasPrefix("+") {
-            await line.say(
-                SpokenText.ownNumberQuestion)
+            await line.say(SpokenText.ownNumberQuestion)
             guard let key = try await line.keys(upTo: 1, seconds: 5) else { return nil }
             if key == "1" { return own }
         }
@@ -28,49 +26,50 @@ struct CallbackBooking {
         return nil
     }
 
-    /// Books a new callback. Its link is unverified if the caller keyed in the number.
-    static func bookCallback(
-        _ body: JSONValue, to number: String, in session: isolated CallSession
-    ) async throws -> String? {
-        let mark: JSONValue? = number == session.state.customer.number ? nil : .flag(true)
-        return try await book(
-            "callbacks", origin(body, phone: number, in: session).setting("customerUnverified", to: mark), in: session)
+    /// Books a new callback. Its link to the customer is unverified if the caller keyed in the number.
+    /// - Returns: its id, or that of an open one for the same number; nil if the queue refuses it.
+    static func book(_ callback: NewCallback, in session: isolated CallSession) async throws -> String? {
+        var request = callback
+        request.attributes = callback.attributes ?? session.state.numberAttributes
+        request.customer = .init(international: callback.number)
+        request.customerUnverified = callback.number == session.state.customer.number ? nil : true
+        while true {
+            do {
+                return try await send(in: session) { [request] in try await $0.createCallback(request) }
+            } catch TandemError.refused(let problem) where problem.status != 429 {
+                guard request.customerUnverified != nil, problem.isBelowVersionFloor else {
+                    return openCallback(namedBy: problem)
+                }
+                request.customerUnverified = nil
+            }
+        }
     }
 
-    /// Returns the id of the callback, which can be an open one for the same number; nil if the queue refuses it.
-    static func book(_ path: String, _ body: JSONValue, in session: isolated CallSession) async throws -> String? {
+    /// Turns a waiting conversation into a callback. The result is like that of `book`.
+    static func convert(
+        _ conversation: String, number: String, in session: isolated CallSession
+    ) async throws -> String? {
+        do {
+            return try await send(in: session) { try await $0.convertToCallback(conversation, number: number) }
+        } catch TandemError.refused(let problem) where problem.status != 429 {
+            guard let existing = openCallback(namedBy: problem) else { return nil }
+            session.state.task = .farewell(SpokenText.callbackPromise)
+            return existing
+        }
+    }
+
+    /// Returns the callback's id. A hang-up does not cancel the request.
+    private static func send(
+        in session: isolated CallSession, _ request: @escaping @Sendable (TandemClient) async throws -> Conversation
+    ) async throws -> String {
         // A flow computes its queue, so the cluster must keep it within the number's division.
         let scope = session.stored.speech.division.map { [$0] + session.divisions } ?? ["*"]
-        let response = try await Task { [client = Exchange.client(session.exchange.services, divisions: scope)] in
-            try await client.send(
-                "POST", "\(TandemClient.basePath)/\(path)", body: body.encoded,
-                headers: [("Idempotency-Key", Signer.randomID())])
-        }.value
-        guard response.status < 500, response.status != 429 else { throw TandemError(response) }
-        let reply = try JSONParser.parse(response.body)
-        if response.status < 300 { return reply["id"]?.text }
-        if body["customerUnverified"] != nil, case .refused(let problem) = TandemError(response),
-            problem.isBelowVersionFloor
-        {
-            return try await book(path, body.setting("customerUnverified", to: nil), in: session)
-        }
-        guard let existing = reply["detail"]?.text?.firstMatch(of: /already, as ([A-Za-z0-9_-]+)/),
-            response.status == 409
-        else {
-
-            return nil
-        }
-        if path != "callbacks" { session.state.task = .farewell(SpokenText.callbackPromise) }
-        return String(existing.1)
+        let client = Exchange.client(session.exchange.services, divisions: scope)
+        return try await Task { try await request(client).id }.value
     }
 
-    /// The fields that identify the call and its caller to the cluster.
-    static func origin(_ body: JSONValue, phone: String?, in session: isolated CallSession) -> JSONValue {
-        let attributes = JSONValue.fields([
-            "dialledNumber": session.state.ownNumber.map(JSONValue.text),
-            "callerNumber": session.state.customer.number.map(JSONValue.text),
-        ])
-        return body.setting("attributes", to: body["attributes"] ?? attributes)
-            .setting("customer", to: phone.flatMap { $0.hasPrefix("+") ? ["phone": .text($0)] : nil })
+    private static func openCallback(namedBy problem: APIProblem) -> String? {
+        guard problem.status == 409 else { return nil }
+        return problem.detail.firstMatch(of: /already, as ([A-Za-z0-9_-]+)/).map { String($0.1) }
     }
 }

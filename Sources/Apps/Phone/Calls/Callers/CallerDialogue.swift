@@ -35,6 +35,7 @@ final class CallerDialogue {
         }
         // The work goes on outside the loop's task, which a suspension cancels.
         await Task {
+            // A task runs on the actor only if it captures the session.
             session.assertIsolated()
             running.task.cancel()
             await running.task.value

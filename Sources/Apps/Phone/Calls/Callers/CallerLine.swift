@@ -12,6 +12,12 @@ actor CallerLine {
         case failed
     }
 
+    private struct Silence {
+        var isWanted = false
+        var playback: String?
+        var count = 0
+    }
+
     private static let keyLimit = 64
     /// The ids of silences repeat, so that they are known after a restart.
     private static let silenceIDs = 8
@@ -32,9 +38,9 @@ actor CallerLine {
     private var playback: String?
     private var music: String?
 
-    /// Outside a playback, Asterisk reports a key twice if its packets arrive together with those of the previous key, so
-    /// silence is played behind a question. It holds up the channel's later commands until it is stopped.
-    private var silence: (isWanted: Bool, playback: String?, count: Int) = (false, nil, 0)
+    /// Outside a playback, Asterisk reports a key twice if its packets arrive together with those of the previous key,
+    /// so silence is played behind a question. It holds up the channel's later commands until it is stopped.
+    private var silence = Silence()
     private var hasFailed = false
     private var digits: [String: String] = [:]
     private var keys = ""
@@ -62,7 +68,10 @@ actor CallerLine {
     }
 
     func didFinish(_ id: String, isFailure: Bool) {
-        if playback == id { (playback, hasFailed) = (nil, hasFailed || isFailure) }
+        if playback == id {
+            playback = nil
+            hasFailed = hasFailed || isFailure
+        }
         changes.notify()
     }
 
@@ -70,7 +79,8 @@ actor CallerLine {
 
     /// Queues a text. Music pauses for it.
     func say(_ text: String) {
-        let (plan, speech) = (exchange.plans.latest, recognizer.speech)
+        let plan = exchange.plans.latest
+        let speech = recognizer.speech
         for part in Speaker.parts(of: text, speech, in: plan) {
             enqueue { [exchange, digit = digits[part]] in
                 if let digit { digit } else { try await exchange.speaker.sound(of: part, speech, in: plan) }
@@ -233,7 +243,10 @@ actor CallerLine {
             _ = try? await changes.wait(upTo: Self.playLimit) { ready.contains(next) || queue.first != next }
             guard queue.first == next else { continue }
             let isPlayed = if let path = await next.value { await play(path, for: next) } else { false }
-            if queue.first == next { (hasFailed, _) = (hasFailed || !isPlayed, queue.removeFirst()) }
+            if queue.first == next {
+                hasFailed = hasFailed || !isPlayed
+                queue.removeFirst()
+            }
         }
         player = nil
         playback = nil

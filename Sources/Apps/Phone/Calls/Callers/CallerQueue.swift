@@ -43,11 +43,7 @@ struct CallerQueue {
             case "1" where settings.offersCallback:
                 await line.play(music: nil)
                 guard let number = try await CallbackBooking(line: line).askNumber(in: session) else { break }
-                if try await CallbackBooking.book(
-                    "conversations/\(id)/callback", ["number": .text(number)], in: session) != nil
-                {
-                    return
-                }
+                if try await CallbackBooking.convert(id, number: number, in: session) != nil { return }
                 await line.say(SpokenText.callbackRefused)
             case "2" where settings.offersVoicemail:
                 await line.play(music: nil)

@@ -1,6 +1,5 @@
 import CallControl
 import FlowRuns
-import JSONDocuments
 import PhoneSetup
 import TandemSDK
 
@@ -20,57 +19,49 @@ struct CallerReception {
             return .farewell(SpokenText.apology)
         }
         guard number.isRouted else { return try await attend(to: number, hops: hops, in: session) }
-        var body = JSONValue.fields([
-            "queue": number.queue.map(JSONValue.text), "serviceLine": number.serviceLine.map(JSONValue.text),
-        ])
-        var menu: JSONValue?
+        var request = NewConversation(mediaType: "voice", queue: number.queue, serviceLine: number.serviceLine)
+        var menu: ServiceLine.Menu?
         var isOpen = true
         if let serviceLine = number.serviceLine {
-            let reception = try await session.exchange.cluster.json(
-                "service-lines/\(serviceLine)/evaluate", posting: [:])
-            if let action = reception["action"] {
-                let greeting = reception["state"] == "emergency" ? number.emergencyGreeting : number.closedGreeting
-                let isFinal = action["kind"] != "transfer"
-                if let text = action["text"]?.text ?? greeting ?? (isFinal ? SpokenText.closed : nil) {
+            let reception = try await session.exchange.cluster.reception(ofServiceLine: serviceLine)
+            if let action = reception.action {
+                let greeting = reception.stateValue == .emergency ? number.emergencyGreeting : number.closedGreeting
+                let isFinal = action.kind != "transfer"
+                if let text = action.text ?? greeting ?? (isFinal ? SpokenText.closed : nil) {
                     await line.say(text)
                 }
                 try await line.finishSpeaking()
                 if hops < Self.hopLimit,
                     case .routed(let other) = session.exchange.plans.latest.destination(
-                        of: action["number"]?.text ?? "", from: nil)
+                        of: action.number ?? "", from: nil)
                 {
                     session.state.ownNumber = other.number
                     session.stored.speech.division = other.division
                     return try await receive(hops: hops + 1, in: session)
                 }
-                guard action["kind"] == "transfer", action["queue"] != nil else {
+                guard action.kind == "transfer", action.queue != nil else {
                     return try await turnAway(by: action, from: serviceLine, in: session)
                 }
                 isOpen = false
             } else if number.flow == nil {
-                menu = try await session.exchange.cluster.json("service-lines/\(serviceLine)")["menu"]
+                menu = try await session.exchange.cluster.serviceLine(serviceLine).menu
             }
         }
         if isOpen, let greeting = number.greeting { await line.say(greeting) }
         session.state.recording = try await consent(to: number.recording)
-        if let menu, let keys = try await choose(in: menu) {
-            body = body.setting("menuKeys", to: .text(keys))
-        }
+        if let menu { request.menuKeys = try await choose(in: menu) }
         if isOpen, let flow = number.flow,
             (try? await session.exchange.flows.usableProgram(flow, for: number.division)) != nil
         {
             session.stored.flow = flow
-            body = body.setting("lease", to: try JSONParser.parse(TandemJSON.encode(FlowChannel.lease)))
+            request.lease = FlowChannel.lease
         } else {
             try await line.finishSpeaking()
         }
-        session.stored.pendingRequest =
-            CallbackBooking.origin(body, phone: session.state.customer.number, in: session).setting(
-                "mediaType", to: "voice"
-            ).setting(
-                "externalId", to: .text(session.stored.record.id)
-            ).encoded
-        try await ClusterReports.createConversation(in: session)
+        request.attributes = session.state.numberAttributes
+        request.customer = .init(international: session.state.customer.number)
+        request.externalId = session.stored.record.id
+        try await ClusterReports.createConversation(request, in: session)
         return nil
     }
 
@@ -100,31 +91,28 @@ struct CallerReception {
     }
 
     private func turnAway(
-        by action: JSONValue, from serviceLine: String, in session: isolated CallSession
+        by action: Reception.Action, from serviceLine: String, in session: isolated CallSession
     ) async throws -> CallState.CallerTask? {
         // The cluster refuses this, and counts the caller as turned away.
-        let refused: JSONValue = ["mediaType": "voice", "serviceLine": .text(serviceLine)]
-        if let opened = try? await session.exchange.cluster.json("conversations", posting: refused, key: session.id)[
-            "id"]?.text
-        {
-            try await session.exchange.cluster.abandonConversation(opened)
+        let refused = NewConversation(mediaType: "voice", serviceLine: serviceLine)
+        if let opened = try? await session.exchange.cluster.createConversation(refused, key: session.id) {
+            try await session.exchange.cluster.abandonConversation(opened.id)
         }
-        if let number = action["number"]?.text {
+        if let number = action.number {
             return try await CallGuests.forward(to: number, on: line, in: session) == nil
                 ? nil : .farewell(SpokenText.apology)
         }
-        guard action["kind"] == "callback" else {
-            return .farewell(action["text"] == nil ? SpokenText.goodbye : nil)
+        guard action.kind == "callback" else {
+            return .farewell(action.text == nil ? SpokenText.goodbye : nil)
         }
         await line.say(SpokenText.closedCallbackOffer)
         guard try await line.keys(upTo: 1, seconds: Self.answerSeconds) == "1",
             let number = try await CallbackBooking(line: line).askNumber(in: session)
         else { return .farewell(SpokenText.goodbye) }
-        let callback: JSONValue = [
-            "serviceLine": .text(serviceLine), "number": .text(number), "externalId": .text(session.id),
-        ]
+        var callback = NewCallback(number: number, serviceLine: serviceLine)
+        callback.externalId = session.id
         return .farewell(
-            try await CallbackBooking.bookCallback(callback, to: number, in: session) == nil
+            try await CallbackBooking.book(callback, in: session) == nil
                 ? SpokenText.apology : SpokenText.callbackPromise)
     }
 
@@ -142,16 +130,13 @@ struct CallerReception {
     }
 
     /// Returns the chosen keys; nil if the caller does not reach a final option, and so goes to the line's own queue.
-    private nonisolated(nonsending) func choose(in menu: JSONValue) async throws -> String? {
-        let options = (menu["options"]?.list ?? []).map {
-            (key: $0["digit"]?.text ?? "\($0["digit"]?.integer ?? 0)", option: $0)
-        }
+    private nonisolated(nonsending) func choose(in menu: ServiceLine.Menu) async throws -> String? {
         for _ in 0..<Self.menuAttempts {
             await line.say(
-                options.map { SpokenText.option($0.option["name"]?.text ?? "", key: $0.key) }.joined(separator: " "))
+                menu.options.map { SpokenText.option($0.name, key: "\($0.digit)") }.joined(separator: " "))
             guard let key = try await line.keys(upTo: 1, seconds: Self.answerSeconds) else { continue }
-            if let chosen = options.first(where: { $0.key == key }) {
-                guard let next = chosen.option["menu"] else { return key }
+            if let chosen = menu.options.first(where: { "\($0.digit)" == key }) {
+                guard let next = chosen.menu else { return key }
                 return try await choose(in: next).map { key + $0 }
             }
             await line.say(SpokenText.unknownOption)

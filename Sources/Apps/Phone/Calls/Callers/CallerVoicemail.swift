@@ -2,7 +2,6 @@ import Accounts
 import CallControl
 import FlowRuns
 import Foundation
-import JSONDocuments
 import PhoneSetup
 import Recordings
 import TandemSDK
@@ -37,24 +36,22 @@ struct CallerVoicemail {
         try await session.exchange.recordings.stop(voicemail.part)
         try await session.reread()
         let own = session.state.conversation
-        let attributes = JSONValue(
-            texts: (session.conversation?.attributes ?? [:]).merging([StoredCall.voicemailAttribute: "yes"]) { $1 })
+        let attributes = (session.conversation?.attributes ?? [:]).merging([StoredCall.voicemailAttribute: "yes"]) {
+            $1
+        }
         var callback: String?
         if let own, session.routing?.owner != nil || session.routing?.isToBeCalled == true {
             callback = own
         } else if let own, ["waiting", "alerting"].contains(session.routing?.state) {
             // The mark comes first, because an agent can get the callback at once.
             try await mark(own, hasVoicemail: true, in: session)
-            callback = try await CallbackBooking.book(
-                "conversations/\(own)/callback", ["number": .text(voicemail.number)], in: session)
+            callback = try await CallbackBooking.convert(own, number: voicemail.number, in: session)
             if callback != own { try await mark(own, hasVoicemail: false, in: session) }
         } else {
-            let body: JSONValue = [
-                "queue": .text(voicemail.queue), "number": .text(voicemail.number),
-                "externalId": .text(voicemail.part.id),
-                "attributes": attributes,
-            ]
-            callback = try await CallbackBooking.bookCallback(body, to: voicemail.number, in: session)
+            var request = NewCallback(number: voicemail.number, queue: voicemail.queue)
+            request.externalId = voicemail.part.id
+            request.attributes = attributes
+            callback = try await CallbackBooking.book(request, in: session)
         }
         if let callback, callback != own { try await mark(callback, hasVoicemail: true, in: session) }
         try session.exchange.recordings.submit(
@@ -71,18 +68,17 @@ struct CallerVoicemail {
     private static func mark(_ id: String, hasVoicemail: Bool, in session: isolated CallSession) async throws {
         var attributes = try await session.exchange.cluster.conversation(id).attributes
         attributes[StoredCall.voicemailAttribute] = hasVoicemail ? "yes" : nil
-        let change: JSONValue = ["attributes": JSONValue(texts: attributes)]
-        _ = try await session.exchange.cluster.send(
-            "PATCH", "\(TandemClient.basePath)/conversations/\(id)", body: change.encoded)
+        do {
+            try await session.exchange.cluster.changeConversation(id, ConversationChange(attributes: attributes))
+        } catch TandemError.refused {
+            return
+        }
     }
 
     /// Records a message for a user. The caller may hang up at any time.
     func takeMessage(for user: String, in session: isolated CallSession) async throws {
         let plan = session.exchange.plans.latest
-        await line.say(
-            plan.handling(of: user).greeting
-                ?? SpokenText.unavailable(plan.staff[user]?.name)
-        )
+        await line.say(plan.handling(of: user).greeting ?? SpokenText.unavailable(plan.staff[user]?.name))
         await line.beep()
         try await line.finishSpeaking()
         await line.clearKeys()
@@ -90,7 +86,6 @@ struct CallerVoicemail {
         let part = RecordingPart(.voicemail, now: session.now)
         session.stored.message = StoredCall.Recording(
             part: part, owner: CallRecorder.owner(user, other: session.state.customer, in: session))
-
         session.save()
         for track in part.tracks { try await session.exchange.recordings.record(line.channel, as: track.name) }
         _ = try await line.keys(upTo: 1, seconds: Self.messageSeconds)

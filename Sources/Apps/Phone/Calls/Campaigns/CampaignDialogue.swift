@@ -48,8 +48,7 @@ struct CampaignDialogue {
         request.externalId = session.id
         request.customer = .init(phone: call.number)
         request.attributes = call.attributes
-        session.stored.pendingRequest = try TandemJSON.encode(request)
-        try await ClusterReports.createConversation(in: session)
+        try await ClusterReports.createConversation(request, in: session)
         return nil
     }
 

@@ -61,7 +61,12 @@ enum CampaignTracker {
             let routing = session.routing,
             session.state.customer.isUp, routing.owner == nil, session.now >= deadline || routing.isEnded
         else { return }
-        if !routing.isEnded, try await !ClusterReports.report("conversations/\(id)/abandon", in: session) { return }
+        if !routing.isEnded {
+            let isReported = try await ClusterReports.report {
+                try await session.exchange.cluster.abandonConversation(id)
+            }
+            guard isReported else { return }
+        }
         noteProgress(in: session)
         session.stored.campaign?.progress.isOverdue = true
         session.detach(call.progress.isMachine == true ? .farewell(nil) : .announcement)

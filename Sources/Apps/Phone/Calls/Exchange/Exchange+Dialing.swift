@@ -15,7 +15,7 @@ extension Exchange {
         if case .outside(let number, _, _) = destination, let queue {
             var request = NewConversation(mediaType: "voice", queue: queue)
             request.direction = "outbound"
-            request.customer = number.hasPrefix("+") ? .init(phone: number) : nil
+            request.customer = .init(international: number)
             let conversation = try await services.cluster.client(for: user).createConversation(request)
             do {
                 return try open(.outbound, conversation, to: number, by: user.id)
@@ -76,17 +76,15 @@ extension Exchange {
 
     /// Dials the callbacks that were accepted while events were missed.
     func dialMissedCallbacks() async throws {
-        let page: Page<Conversation> = try await cluster.get(
-            ["conversations"], query: ["state": "dialing", "limit": "500"])
+        let page = try await cluster.conversations(state: .dialing, limit: 500)
         for callback in page.items where session(ofConversation: callback.id) == nil {
             dialCallback(callback.id, by: callback.owner)
         }
     }
 
     func read(_ id: String) async throws -> (Conversation, RoutingState) {
-        let response = try await cluster.send("GET", "\(TandemClient.basePath)/conversations/\(id)")
-        guard response.status == 200 else { throw TandemError(response) }
-        return (try TandemJSON.decode(from: response.body), try TandemJSON.decode(from: response.body))
+        let conversation = try await cluster.conversation(id)
+        return (conversation, RoutingState(conversation))
     }
 
     func carry(_ stored: StoredCall?) throws -> CallSession {

@@ -66,12 +66,12 @@ extension Exchange {
 
     private func handle(_ event: TandemEvent) {
         let data = event.document["data"]
-        guard event.type != "com.tandem.conversation.messagePosted.v1",
+        guard event.typeValue != .conversationMessagePosted,
             let id = event.subject.hasPrefix("queue/")
                 ? data?["conversation"]?.text : String(event.subject.trimmingPrefix("conversation/"))
         else { return }
         session(ofConversation: id)?.wake(rereading: true)
-        if event.type == "com.tandem.conversation.dialing.v1" { dialCallback(id, by: data?["agent"]?.text) }
+        if event.typeValue == .conversationDialing { dialCallback(id, by: data?["agent"]?.text) }
     }
     /// Takes up the calls that were running before a restart, and hangs up what belongs to none.
     private func recover() async throws {

@@ -115,7 +115,8 @@ final class Exchange: Sendable {
     /// Starts to carry a call. Returns nil if there are too many, or its conversation has one already.
     @discardableResult
     func open(_ stored: StoredCall) -> CallSession? {
-        let (session, state) = (CallSession(stored, in: self), stored.state)
+        let session = CallSession(stored, in: self)
+        let state = stored.state
         let isOpen = directory.withLock { all in
             guard all.calls.count < Self.callLimit, state.conversation.flatMap({ all.conversations[$0] }) == nil else {
                 return false
@@ -139,7 +140,8 @@ final class Exchange: Sendable {
         }
     }
 
-    /// Returns false if two other calls of this caller are forwarded to the number, which is a loop through another system.
+    /// Returns false if two other calls of this caller are forwarded to the number, which is a loop through another
+    /// system.
     func mayForward(_ call: CallState, to number: String) -> Bool {
         directory.withLock {
             $0.forwards.count { $0.key != call.id && $0.value.contains([call.customer.number, number]) } < 2

@@ -85,7 +85,8 @@ enum CallRecorder {
                 session.layout.main.count == 2
             else {
                 throw Problem.conflict(
-                    "The agent can start a recording only while alone with a caller who is not recorded and has not refused."
+                    "The agent can start a recording only while alone with a caller "
+                        + "who is not recorded and has not refused."
                 )
             }
             session.state.recording = .on

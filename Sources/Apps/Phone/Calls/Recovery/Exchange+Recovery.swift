@@ -38,7 +38,7 @@ extension Exchange {
         // A rebuilt call reports its own users again.
         let named = Set(lost.flatMap(\.texts.all)).intersection(plans.latest.staff.keys)
         for user in named.subtracting(calls.flatMap(\.directUsers)) {
-            let _: Empty? = try? await cluster.put(["agents", user, "direct-call"], ["active": false])
+            try? await cluster.setDirectCall(of: user, isActive: false)
         }
         return calls + rebuilt
     }
@@ -52,7 +52,7 @@ extension Exchange {
         // Calls do not depend on PostgreSQL.
         let logged = try? await CallLog(services: services).latestRecord(ofCall: call.id)
         call.record = logged?.record
-        let created: Page<Conversation> = try await cluster.get(["conversations"], query: ["externalId": call.id])
+        let created = try await cluster.conversations(externalId: call.id)
         var candidates = call.texts.conversations + created.items.map(\.id)
         if let logged { candidates.insert(logged.conversation, at: 0) }
         for id in candidates where call.conversation == nil {

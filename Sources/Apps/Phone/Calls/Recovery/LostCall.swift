@@ -69,7 +69,8 @@ struct LostCall {
         return conversation.direction == "outbound" ? .outbound : .inbound
     }
 
-    /// Returns the agent of the conversation who uses this channel. A phone that is no longer configured is the owner's.
+    /// Returns the agent of the conversation who uses this channel. A phone that is no longer configured is the
+    /// owner's.
     private func agent(on channel: LiveChannel) -> String? {
         guard let user = channel.party.user else { return channel.party.trunk == nil ? conversation?.owner : nil }
         return conversation?.segments.contains { $0.agent == user } == true ? user : nil

@@ -12,6 +12,11 @@ import PhoneSetup
 /// that each folder names. An erasure clears that list and sets the time, and waits for the next sweep to delete the
 /// folder.
 struct SetAsideFiles {
+    private struct Entry: Decodable {
+        let name: String
+        let isDue: Bool
+    }
+
     static let schema =
         "CREATE TABLE set_aside_files (name text PRIMARY KEY, subjects text[], time timestamptz NOT NULL)"
     private static let retentionDays = 7
@@ -53,10 +58,14 @@ struct SetAsideFiles {
             "SELECT name, subjects IS NULL OR time < \(oldest) AS is_due FROM set_aside_files ORDER BY time DESC, name")
         var kept: [String] = []
         for row in rows {
-            let name: String = try row.get("name")
-            let isDue: Bool = try row.get("is_due")
+            let entry: Entry = try row.decode()
+            let name = entry.name
             let isEmpty = folder.names(in: .unreadable, name).isEmpty
-            if isDue || isEmpty || kept.count == Self.folderLimit { try await delete(name) } else { kept.append(name) }
+            if entry.isDue || isEmpty || kept.count == Self.folderLimit {
+                try await delete(name)
+            } else {
+                kept.append(name)
+            }
         }
         guard let newest = kept.first else { return nil }
         let listed = kept.prefix(Self.namesInAlert).joined(separator: ", ")

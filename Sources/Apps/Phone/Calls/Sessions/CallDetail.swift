@@ -65,7 +65,8 @@ struct CallMeter: Codable, Equatable, Sendable {
         detail.conversation = call.conversation ?? detail.conversation
         detail.division = division ?? detail.division
         if isPlaced {
-            (detail.origin, detail.originUser) = (detail.origin ?? call.ownNumber, detail.originUser ?? layout.owner)
+            detail.origin = detail.origin ?? call.ownNumber
+            detail.originUser = detail.originUser ?? layout.owner
         }
         let people = call.parties.filter { seat, party in party.wasUp || call.conversation == nil || seat == .guest }
         for user in (people.values.compactMap(\.user) + [call.guest?.hunt?.mailbox].compactMap(\.self)).sorted()

@@ -2,7 +2,6 @@ import AppCore
 import Asterisk
 import CallControl
 import Foundation
-import JSONDocuments
 import PhoneSetup
 import TandemSDK
 
@@ -95,7 +94,8 @@ enum CallGuests {
         return (session.state.guest?.failure ?? .failed).text
     }
 
-    /// The cluster would refuse the transfer only after the number has answered. A colleague, who has a name, is always allowed.
+    /// The cluster would refuse the transfer only after the number has answered. A colleague, who has a name, is always
+    /// allowed.
     static func requireTransferable(_ guest: Party?, in session: isolated CallSession) async throws {
         guard let guest, guest.user == nil, guest.name == nil, try await !isRecordedAsTransfer(guest, in: session)
         else { return }
@@ -108,8 +108,7 @@ enum CallGuests {
         else {
             return false
         }
-        let allowed =
-            try await session.exchange.cluster.json("queues/\(queue)")["callback"]?["allowedNumbers"]?.list ?? []
-        return allowed.compactMap(\.text).contains(where: number.hasPrefix)
+        let allowed = try await session.exchange.cluster.queue(queue).callback?.allowedNumbers ?? []
+        return allowed.contains(where: number.hasPrefix)
     }
 }

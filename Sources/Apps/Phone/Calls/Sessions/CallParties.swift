@@ -183,7 +183,8 @@ final class CallParties {
             ?? Self.ringSeconds
     }
 
-    /// The number of the party whom this one is to talk with. In a call without a conversation, a consulted party sees the user's.
+    /// The number of the party whom this one is to talk with. In a call without a conversation, a consulted party sees
+    /// the user's.
     private func shownNumber(to seat: Seat, in session: isolated CallSession) -> String? {
         let inviter =
             session.state.conversation == nil && session.state.guestRole == .consult

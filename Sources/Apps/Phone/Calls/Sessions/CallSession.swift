@@ -154,7 +154,7 @@ actor CallSession {
             meterCall()
             CallGuests.settleSeats(in: self)
             await dialogue.stop(unless: layout.activity, in: self)
-            if dialogue.isIdle { try await ClusterReports.createConversation(in: self) }
+            if dialogue.isIdle { try await ClusterReports.sendPendingRequest(in: self) }
             if dialogue.isIdle { try await CallerVoicemail.submitMessage(in: self) }
             let hasVoicemail = dialogue.isIdle && stored.voicemail != nil
             if hasVoicemail { _ = try await CallerVoicemail.submitVoicemail(in: self) }
@@ -222,8 +222,7 @@ actor CallSession {
         logging = Task { [earlier = logging, stored, exchange] in
             await earlier?.value
             do {
-                try await CallLog(services: exchange.services).save(
-                    stored.record, of: conversation, in: division)
+                try await CallLog(services: exchange.services).save(stored.record, of: conversation, in: division)
             } catch {
                 if Problem(error).status != 409 { exchange.report("a call's record was not stored", error) }
             }

@@ -1,22 +1,19 @@
 import AppCore
 import CallControl
 import Foundation
-import JSONDocuments
 import PhoneSetup
 import TandemSDK
 
 /// Performs each ``CallStep``.
 enum CallSteps {
     static func perform(_ step: CallStep, in session: isolated CallSession) async throws {
-        let path = "conversations/\(session.state.conversation ?? "")"
+        let cluster = session.exchange.cluster
         switch step {
         case .close(let cause): try await session.close(cause: cause)
         case .detach(let task): session.detach(task)
         case .flowOut(let queue):
-            let takesMessages =
-                try await session.exchange.cluster.json("queues/\(queue)")["overflow"]?["action"] == "message"
-            session.detach(
-                takesMessages ? .voicemail(queue: queue) : .farewell(SpokenText.flowOut))
+            let takesMessages = try await cluster.queue(queue).overflow?.action == "message"
+            session.detach(takesMessages ? .voicemail(queue: queue) : .farewell(SpokenText.flowOut))
         case .forward(let number):
             let guest = CallGuests.guest(
                 for: try await session.exchange.plans.current().destination(of: number, from: session.divisions),
@@ -33,13 +30,12 @@ enum CallSteps {
                     session.state.guest?.hunt?.mailbox.map { .mailbox(user: $0) } ?? .farewell(SpokenText.apology))
             }
             session.route(to: own)
-        case .abandon: try await ClusterReports.report("\(path)/abandon", in: session)
-        case .end: try await ClusterReports.report("\(path)/end", in: session)
+        case .abandon: try await report(in: session) { try await cluster.abandonConversation($0) }
+        case .end: try await report(in: session) { try await cluster.endConversation($0) }
         case .reportAttempt(let outcome):
-            try await ClusterReports.report(
-                "callbacks/\(session.state.conversation ?? "")/attempts", ["outcome": .text(outcome)], in: session)
+            try await report(in: session) { try await cluster.reportAttempt(outcome, ofCallback: $0) }
         case .accept(let agent):
-            if try await !ClusterReports.answerOffer(of: agent, "accept", in: session) {
+            if try await !ClusterReports.answerOffer(of: agent, accepting: true, in: session) {
                 // The agent can have accepted in the desktop at the same moment.
                 try await session.reread()
                 if session.routing?.alerted.contains(agent) == true {
@@ -47,18 +43,38 @@ enum CallSteps {
                 }
             }
         case .decline(let agent):
-            try await ClusterReports.answerOffer(of: agent, "decline", in: session)
+            try await ClusterReports.answerOffer(of: agent, accepting: false, in: session)
             session.state.parties[.agent(agent)]?.failure = .failed
         case .connectFailed(let agent):
-            guard try await ClusterReports.report("\(path)/connect-failed", in: session) else { return }
+            let isReported = try await report(in: session) {
+                try await cluster.perform(.connectFailed, onConversation: $0)
+            }
+            guard isReported else { return }
             session.remove(.agent(agent))
             session.exchange.refreshPhone(
                 of: agent, notice: "Your phone was not connected, so the call has returned to the queue.")
-        case .leave(let method, let rest):
-            try await ClusterReports.report("\(path)/\(rest)", method: method, in: session)
+        case .leave(let departure):
+            try await report(in: session) { try await cluster.perform(action(for: departure), onConversation: $0) }
         case .handOver: try await handOver(in: session)
         case .dropGuest: try await dropGuest(in: session)
         case .stopSecureFlow: session.state.task = .secureStop
+        }
+    }
+
+    /// Sends a command for the call's conversation. Returns false if it no longer applies.
+    @discardableResult
+    private static func report(
+        in session: isolated CallSession, _ send: @Sendable (String) async throws -> Conversation
+    ) async throws -> Bool {
+        guard let conversation = session.state.conversation else { return false }
+        return try await ClusterReports.report { _ = try await send(conversation) }
+    }
+
+    private static func action(for departure: CallStep.Departure) -> ConversationAction {
+        switch departure {
+        case .participant(let segment): .removeParticipant(segment: segment)
+        case .cancelConsult: .cancelConsult
+        case .completeConsult: .completeConsult
         }
     }
 
@@ -71,13 +87,16 @@ enum CallSteps {
         session.state.guestRole = .destination
         session.save()
         do {
-            // The cluster records transfers only to agents and to outside numbers. It can take a while, so this is repeated.
-            let (name, body): (String, JSONValue) =
-                try await CallGuests.isRecordedAsTransfer(guest, in: session)
-                ? ("transfer", ["external": .text(guest.number ?? "")]) : ("end", [:])
-            _ = try await ClusterReports.client(of: owner, in: session).json(
-                "conversations/\(conversation)/\(name)", posting: body,
-                key: "\(session.id)-transfer-\(session.stored.serial)")
+            // The cluster records transfers only to agents and to outside numbers. It can take a while, so this is
+            // repeated.
+            let number = try await CallGuests.isRecordedAsTransfer(guest, in: session) ? guest.number : nil
+            let client = try await ClusterReports.client(of: owner, in: session)
+            let key = "\(session.id)-transfer-\(session.stored.serial)"
+            if let number {
+                try await client.perform(.transferOut(number: number), onConversation: conversation, key: key)
+            } else {
+                try await client.endConversation(conversation, key: key)
+            }
         } catch {
             let problem = Problem(error)
             try await session.reread()

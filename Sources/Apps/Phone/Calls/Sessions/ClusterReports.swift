@@ -5,15 +5,22 @@ import TandemSDK
 
 /// Sends a call's changes to the cluster.
 enum ClusterReports {
-    /// Sends the pending request, which its `externalId` makes safe to repeat. A hang-up does not cancel it, so that its
-    /// conversation is known and gets abandoned.
-    static func createConversation(in session: isolated CallSession) async throws {
+    /// Creates the call's conversation. The request is stored first, so that a restart repeats it.
+    static func createConversation(_ request: NewConversation, in session: isolated CallSession) async throws {
+        session.stored.pendingRequest = try TandemJSON.encode(request)
+        try await sendPendingRequest(in: session)
+    }
+
+    /// Sends the pending request, which its `externalId` makes safe to repeat. A hang-up does not cancel it, so that
+    /// its conversation is known and gets abandoned.
+    static func sendPendingRequest(in session: isolated CallSession) async throws {
         guard let request = session.stored.pendingRequest else { return }
         session.save()
         try await Task {
             do {
-                session.state.conversation = try await session.exchange.cluster.json(
-                    "conversations", posting: JSONParser.parse(request))["id"]?.text
+                session.state.conversation = try await session.exchange.cluster.createConversation(
+                    document: JSONParser.parse(request)
+                ).id
             } catch let error as TandemError where (400..<429).contains(error.status ?? 500) {
                 session.stored.pendingRequest = nil
                 throw error
@@ -29,8 +36,7 @@ enum ClusterReports {
         guard let conversation = session.state.conversation else {
             throw Problem.conflict("The call has no conversation.")
         }
-        _ = try await client(of: user, in: session).json(
-            "conversations/\(conversation)/\(isHeld ? "hold" : "resume")", posting: [:])
+        try await client(of: user, in: session).perform(isHeld ? .hold : .resume, onConversation: conversation)
         session.wake(rereading: true)
     }
 
@@ -43,37 +49,40 @@ enum ClusterReports {
 
     /// Returns false if the conversation has changed, so that the report no longer applies.
     @discardableResult
-    static func report(
-        _ path: String, _ body: JSONValue = [:], method: String = "POST", by client: TandemClient? = nil,
-        in session: isolated CallSession
+    static nonisolated(nonsending) func report(
+        _ send: nonisolated(nonsending) () async throws -> Void
     ) async throws -> Bool {
-        let response = try await (client ?? session.exchange.cluster).send(
-            method, "\(TandemClient.basePath)/\(path)", body: method == "POST" ? body.encoded : nil,
-            headers: [("Idempotency-Key", Signer.randomID())])
-        guard response.status < 300 || [404, 409, 410].contains(response.status) else { throw TandemError(response) }
-        return response.status < 300
+        do {
+            try await send()
+            return true
+        } catch let error as TandemError where [404, 409, 410].contains(error.status) {
+            return false
+        }
     }
 
     @discardableResult
-    static func answerOffer(of agent: String, _ answer: String, in session: isolated CallSession) async throws -> Bool {
+    static func answerOffer(of agent: String, accepting: Bool, in session: isolated CallSession) async throws -> Bool {
         let client = try await client(of: agent, in: session)
         let offers = try await client.offers(to: agent)
         guard let offer = offers.first(where: { $0.conversation == session.state.conversation }) else { return false }
-        return try await report("offers/\(offer.offerId)/\(answer)", by: client, in: session)
+        return try await report {
+            if accepting {
+                _ = try await client.acceptOffer(offer.offerId)
+            } else {
+                try await client.declineOffer(offer.offerId)
+            }
+        }
     }
 
     /// Lets the cluster keep other calls away from users who are on a call that it did not route.
     static func reportDirectUsers(in session: isolated CallSession) async {
-        let parties = ([.customer, .guest] + session.state.members + session.state.candidates).compactMap {
-            session.state.parties[$0]
-        }.filter {
-            $0.isLive && $0.phase != .new
-        }
+        let state = session.state
+        let parties = ([.customer, .guest] + state.members + state.candidates).compactMap { state.parties[$0] }
+            .filter { $0.isLive && $0.phase != .new }
         let users = Set(parties.filter { $0.channel != nil }.compactMap(\.user))
         for user in users.symmetricDifference(session.stored.directUsers) {
             do {
-                let _: Empty = try await session.exchange.cluster.put(
-                    ["agents", user, "direct-call"], ["active": users.contains(user)])
+                try await session.exchange.cluster.setDirectCall(of: user, isActive: users.contains(user))
             } catch {
                 // Not every user is an agent.
                 guard (error as? TandemError)?.status == 404 else { continue }

@@ -24,6 +24,8 @@ struct PromptAudio: Sendable {
         prompts = ConfigurationStore(services)
     }
 
+    private var store: PromptAudioStore { PromptAudioStore(database: services.database) }
+
     var routes: [Route] {
         let path = "/voice-prompts/{id}/audio"
         return [
@@ -41,38 +43,35 @@ struct PromptAudio: Sendable {
 
     var discardJob: JobKind {
         JobKind(Self.discardKind, .atLeastOnce(attempts: 20)) { job in
-            let unused: SQL = "prompt_audio WHERE id = \(job.key) AND prompt IS NULL"
-            guard try await !services.database.query("SELECT FROM \(sql: unused)").isEmpty else { return .done }
+            guard try await store.isUnused(job.key) else { return .done }
             try await services.files.delete(job.key)
-            try await services.database.query("DELETE FROM \(sql: unused)")
+            try await store.deleteIfUnused(job.key)
             return .done
         }
     }
 
     func recorded(among prompts: [String: VoicePrompt]) async throws -> [RecordedPrompt] {
-        try await services.database.query("SELECT * FROM prompt_audio WHERE prompt IS NOT NULL").compactMap { row in
-            let (id, file): (String, String) = (try row.get("prompt"), try row.get("id"))
-            return prompts[id].map {
-                RecordedPrompt(id: id, key: $0.text.map(Words.key), division: $0.division, file: file)
+        try await store.attached().compactMap { audio in
+            prompts[audio.prompt].map {
+                RecordedPrompt(id: audio.prompt, key: $0.text.map(Words.key), division: $0.division, file: audio.id)
             }
         }
     }
 
     func detach(from prompt: String, in transaction: Transaction) async throws {
-        for row in try await transaction.query(
-            "UPDATE prompt_audio SET prompt = NULL WHERE prompt = \(prompt) RETURNING id")
-        {
-            try await services.jobs.schedule(Self.discardKind, key: row.get("id"), at: services.now, in: transaction)
+        for file in try await PromptAudioStore(database: transaction).detach(from: prompt) {
+            try await services.jobs.schedule(Self.discardKind, key: file, at: services.now, in: transaction)
         }
     }
 
     @Sendable private func upload(_ call: Call, _ user: Principal) async throws -> PromptRecording {
-        let (prompt, file) = (call["id"], Signer.randomID())
+        let prompt = call["id"]
+        let file = Signer.randomID()
         _ = try await prompts.document(prompt, for: user)
         let samples = try await AudioPrograms.convert(call.bytes(limit: Self.uploadLimit))
         // The row and its clean-up come first, so that no stored content is ever unaccounted for.
         try await services.database.transaction { transaction in
-            try await transaction.query("INSERT INTO prompt_audio VALUES (\(file), NULL, \(samples.count / 2))")
+            try await PromptAudioStore(database: transaction).add(file, samples: samples.count / 2)
             try await services.jobs.schedule(
                 Self.discardKind, key: file, at: services.now.addingTimeInterval(3_600), in: transaction)
         }
@@ -83,7 +82,7 @@ struct PromptAudio: Sendable {
                 throw Problem.notFound("prompt '\(prompt)'")
             }
             try await detach(from: prompt, in: transaction)
-            try await transaction.query("UPDATE prompt_audio SET prompt = \(prompt) WHERE id = \(file)")
+            try await PromptAudioStore(database: transaction).attach(file, to: prompt)
         }
         services.hub.publish(Signal("changed", on: ConfigurationStore<VoicePrompt>.topic))
         return PromptRecording(prompt: prompt, seconds: Double(samples.count / 2) / Double(WAV.rate))
@@ -91,8 +90,7 @@ struct PromptAudio: Sendable {
 
     @Sendable private func download(_ call: Call, _ user: Principal) async throws -> Response {
         _ = try await prompts.document(call["id"], for: user)
-        let rows = try await services.database.query("SELECT id FROM prompt_audio WHERE prompt = \(call["id"])")
-        guard let row = rows.first, let samples = try await services.files.get(row.get("id")) else {
+        guard let key = try await store.file(of: call["id"]), let samples = try await services.files.get(key) else {
             throw Problem.notFound("audio for the prompt '\(call["id"])'")
         }
         let file = ByteBuffer(bytes: WAV.file(of: WAV.samples(in: samples)))
@@ -102,11 +100,8 @@ struct PromptAudio: Sendable {
     @Sendable private func list(_ call: Call, _ user: Principal) async throws -> ItemList<PromptRecording> {
         let visible = Set(
             try await prompts.documents(in: services.database).filter { user.sees($0.document.division) }.map(\.id))
-        let rows = try await services.database.query(
-            "SELECT * FROM prompt_audio WHERE prompt IS NOT NULL ORDER BY prompt")
-        let all = try rows.map {
-            PromptRecording(
-                prompt: try $0.get("prompt"), seconds: try $0.get("samples", as: Double.self) / Double(WAV.rate))
+        let all = try await store.attached().map {
+            PromptRecording(prompt: $0.prompt, seconds: Double($0.samples) / Double(WAV.rate))
         }
         return ItemList(all.filter { visible.contains($0.prompt) })
     }

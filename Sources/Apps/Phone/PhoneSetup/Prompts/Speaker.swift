@@ -41,7 +41,8 @@ package final class Speaker: Sendable {
 
     package static var missingProgram: String? { ["sox", "espeak-ng"].first { AudioPrograms.path(of: $0) == nil } }
 
-    /// Splits a text into the parts that are spoken one by one, so that the first starts early and common ones are reused.
+    /// Splits a text into the parts that are spoken one by one, so that the first starts early and common ones are
+    /// reused.
     package static func parts(of text: String, _ speech: Speech, in plan: DialPlan) -> [String] {
         if plan.prompt(for: text, in: speech.division) != nil { return [text] }
         let plain = text.replacing(/\(?https?:\/\/\S+/, with: "")

@@ -8,11 +8,23 @@ import TandemSDK
 
 /// Stores and reports the details of ended calls. They wait in Asterisk's folder through an outage of the database.
 enum CallDetails {
+    struct Filter {
+        let period: QueryPeriod
+        /// Sees the calls of its divisions. Nil is a user's own history, which leaves out the number that answered:
+        /// that can be a colleague's private one.
+        let reader: Principal?
+        let user: String?
+        let type: String?
+        let number: String?
+    }
+
     static let schema = """
         CREATE TABLE call_details (
             number bigint GENERATED ALWAYS AS IDENTITY UNIQUE, id text PRIMARY KEY, detail jsonb NOT NULL,
-            division text NOT NULL, conversation text, users text[] NOT NULL, numbers text[] NOT NULL, agent text NOT NULL,
-            type text NOT NULL, result text NOT NULL, trunk text NOT NULL, talk float8 NOT NULL, trunk_seconds float8 NOT NULL,
+            division text NOT NULL, conversation text, users text[] NOT NULL, numbers text[] NOT NULL, \
+        agent text NOT NULL,
+            type text NOT NULL, result text NOT NULL, trunk text NOT NULL, talk float8 NOT NULL, \
+        trunk_seconds float8 NOT NULL,
             began timestamptz NOT NULL, updated timestamptz NOT NULL
         );
         CREATE INDEX ON call_details (began);
@@ -24,28 +36,6 @@ enum CallDetails {
     private static let suffix = ".detail"
     private static let expiryName = "callDetails.expire"
     private static let retention: TimeInterval = 730 * 86_400
-
-    static var routes: [Route] {
-        let filters: [Schema.Field] = [
-            .optional("user", .identifier, "Calls in which this user took part."),
-            .optional("type", .choice(CallDetail.Kind.allCases.map(\.rawValue))),
-            .optional("number", .text(1...32), "The origin or the destination, as the list shows it."),
-        ]
-        return [
-            Route(
-                .get, "/call-details", "List ended calls, the last ended first", access: .permission(.readCalls),
-                query: Route.paging + QueryPeriod.fields + filters
-            ) { call, user in
-                try await list(
-                    call, of: call.query["user"],
-                    where: "(\(user.seesAllDivisions) OR division = ANY(\(user.divisions)))")
-            },
-            Route(
-                .get, "/phone/history", "List your own ended calls", access: .permission(.usePhone),
-                query: Route.paging + QueryPeriod.fields
-            ) { call, user in try await list(call, of: user.id, where: "true", isOwn: true) },
-        ]
-    }
 
     static func submit(_ detail: CallDetail, to folder: AsteriskFolder) throws {
         try folder.save(detail, to: .recordings, detail.id + suffix)
@@ -74,8 +64,16 @@ enum CallDetails {
         }
     }
 
+    static func anonymize(conversations: [String], in transaction: Transaction) async throws {
+        try await anonymize(where: "conversation = ANY(\(conversations))", in: transaction)
+    }
+
+    static func anonymize(numbers: [String], in transaction: Transaction) async throws {
+        try await anonymize(where: "numbers && \(numbers)::text[]", in: transaction)
+    }
+
     /// The counts stay.
-    static func anonymize(where condition: SQL, in transaction: Transaction) async throws {
+    private static func anonymize(where condition: SQL, in transaction: Transaction) async throws {
         try await transaction.query(
             """
             UPDATE call_details SET conversation = NULL, numbers = '{}',
@@ -127,9 +125,10 @@ enum CallDetails {
         try await transaction.query(
             """
             INSERT INTO call_details VALUES (
-                DEFAULT, \(detail.id), \(try detail.json().encodedText), \(division), \(detail.conversation), \(detail.users),
-                \([detail.origin, detail.destination, detail.answeredNumber].compactMap(\.self)), \(detail.originUser ?? detail.answeredBy ?? ""),
-                \(detail.type.rawValue), \(detail.result.rawValue), \(detail.trunk ?? ""), \(String(talk)), \(String(detail.trunkSeconds)),
+                DEFAULT, \(detail.id), \(try detail.json().encodedText), \(division), \(detail.conversation),
+                \(detail.users), \([detail.origin, detail.destination, detail.answeredNumber].compactMap(\.self)),
+                \(detail.originUser ?? detail.answeredBy ?? ""), \(detail.type.rawValue), \(detail.result.rawValue),
+                \(detail.trunk ?? ""), \(String(talk)), \(String(detail.trunkSeconds)),
                 \(detail.startedAt), \(detail.startedAt)) ON CONFLICT DO NOTHING
             """)
         guard let conversation = detail.conversation else { return }
@@ -140,21 +139,21 @@ enum CallDetails {
         }
     }
 
-    /// - Parameter isOwn: leaves out the number that answered, which can be a colleague's private one.
-    private static func list(
-        _ call: Call, of user: String?, where access: SQL, isOwn: Bool = false
+    /// Returns a page of details, the last ended first.
+    static func page(
+        _ filter: Filter, before cursor: Int, limit: Int, _ services: Services
     ) async throws -> ItemList<CallDetail> {
-        let (type, number) = (call.query["type"], call.query["number"])
-        let rows = try await call.services.database.query(
+        let access: SQL = filter.reader.map { "(\($0.seesAllDivisions) OR division = ANY(\($0.divisions)))" } ?? "true"
+        let hidden = filter.reader == nil ? "answeredNumber" : ""
+        let rows = try await services.database.query(
             """
-            SELECT id, number::text AS cursor, detail - \(isOwn ? "answeredNumber" : "")::text AS detail FROM call_details
-            WHERE \(sql: access) AND \(sql: try QueryPeriod(call, defaultDays: 30).condition(on: "began")) AND number < \(try call.descendingCursor())
-                AND (\(user)::text IS NULL OR users @> ARRAY[\(user)::text]) AND (\(type)::text IS NULL OR type = \(type))
-                AND (\(number)::text IS NULL OR numbers @> ARRAY[\(number)::text])
-            ORDER BY number DESC LIMIT \(call.limit + 1)
+            SELECT number::text AS cursor, detail - \(hidden)::text AS detail FROM call_details
+            WHERE \(sql: access) AND \(sql: filter.period.condition(on: "began")) AND number < \(cursor)
+                AND (\(filter.user)::text IS NULL OR users @> ARRAY[\(filter.user)::text])
+                AND (\(filter.type)::text IS NULL OR type = \(filter.type))
+                AND (\(filter.number)::text IS NULL OR numbers @> ARRAY[\(filter.number)::text])
+            ORDER BY number DESC LIMIT \(limit + 1)
             """)
-        let cursors: [String: String] = Dictionary(
-            uniqueKeysWithValues: try rows.map { (try $0.get("id"), try $0.get("cursor")) })
-        return ItemList(try rows.map { try $0.json("detail") }, limit: call.limit) { cursors[$0.id] ?? "" }
+        return try ItemList(rows: rows, limit: limit, key: "cursor", services) { try $0.decode("detail") }
     }
 }
