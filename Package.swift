@@ -347,7 +347,7 @@ let package = Package(
         test(
             "Cluster/HTTPAPITests",
             ["HTTPAPI", "NodeIO", nio, nioPosix, nioHTTP1, logging, lifecycle, hummingbirdCore, httpTypes]),
-        test("Cluster/TandemctlTests", ["OperatorCommands", "ChildProcesses", nio, nioPosix, yams]),
+        test("Cluster/TandemctlTests", ["OperatorCommands", "ChildProcesses", "JSONDocuments", nio, nioPosix, yams]),
         test("Cluster/NodeConfigurationTests", ["NodeIO", "Primitives"]),
         test("Cluster/APIClientTests", ["APIClient", "TandemSDK", "Cryptography", "Primitives", nio, nioPosix]),
         test(

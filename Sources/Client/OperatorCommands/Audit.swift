@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSONDocuments
 
 /// `tandemctl audit`.
 struct Audit: AsyncParsableCommand {
@@ -52,7 +53,7 @@ struct Audit: AsyncParsableCommand {
                 "to": to,
             ], limit: limit)
         switch output.output {
-        case .json: Console.say(String(decoding: try JSONValue.array(entries).json(pretty: true), as: UTF8.self))
+        case .json: Console.say(String(decoding: try JSONValue.list(entries).json(pretty: true), as: UTF8.self))
         case .table: Self.show(entries)
         }
         if hasMore { Console.complain("There may be older changes: raise --limit, or use --to.") }
@@ -64,7 +65,7 @@ struct Audit: AsyncParsableCommand {
         for entry in entries {
             let change = entry["change"] ?? .null
             let cells = [entry["time"], entry["who"], entry["node"], entry["what"], change["id"]]
-            table.add(cells.map { ($0 ?? .null).text } + [summary(of: change)])
+            table.add(cells.map { ($0 ?? .null).shown } + [summary(of: change)])
         }
         for (index, line) in table.lines.enumerated() { Console.say(index == 0 ? Console.coloured(line, .bold) : line) }
     }
@@ -76,8 +77,8 @@ struct Audit: AsyncParsableCommand {
     }
 
     private static func differences(_ before: JSONValue, _ after: JSONValue, at path: [String]) -> [String] {
-        guard case .object(let old) = before, case .object(let new) = after else {
-            return before == after ? [] : ["\(path.joined(separator: ".")): \(before.text) → \(after.text)"]
+        guard let old = before.dictionary, let new = after.dictionary else {
+            return before == after ? [] : ["\(path.joined(separator: ".")): \(before.shown) → \(after.shown)"]
         }
         return Set(old.keys).union(new.keys).sorted().flatMap {
             differences(old[$0] ?? .null, new[$0] ?? .null, at: path + [$0])

@@ -1,5 +1,6 @@
 import APIClient
 import ArgumentParser
+import JSONDocuments
 
 /// `tandemctl conversation`.
 struct Conversation: AsyncParsableCommand {
@@ -19,7 +20,7 @@ struct Conversation: AsyncParsableCommand {
 
         func run() async throws {
             let found = try await Conversation.read(id, from: try options.client())
-            guard case .object(let fields) = found else { return }
+            guard let fields = found.dictionary else { return }
             switch output.output {
             case .json: Console.say(String(decoding: try JSONValue.object(fields).json(pretty: true), as: UTF8.self))
             case .table: Self.show(fields)
@@ -34,16 +35,16 @@ struct Conversation: AsyncParsableCommand {
             let width = names.map(\.count).max() ?? 0
             for name in names {
                 let title = name + String(repeating: " ", count: width - name.count)
-                Console.say(Console.coloured(title, .bold) + "  " + TextTable.printable(fields[name]?.text ?? ""))
+                Console.say(Console.coloured(title, .bold) + "  " + TextTable.printable(fields[name]?.shown ?? ""))
             }
-            guard let segments = fields["segments"]?.items, !segments.isEmpty else { return }
+            guard let segments = fields["segments"]?.list, !segments.isEmpty else { return }
             var table = TextTable("SEGMENT", "AGENT", "ROLE", "STATE", "FROM", "TO")
             for segment in segments {
                 let from = segment["startedAt"] ?? segment["start"] ?? segment["connectedAt"] ?? segment["from"]
                 let to = segment["endedAt"] ?? segment["end"] ?? segment["to"]
                 table.add(
                     [segment["id"], segment["agent"], segment["role"], segment["state"], from, to].map {
-                        $0?.text ?? "–"
+                        $0?.shown ?? "–"
                     })
             }
             Console.say("")
@@ -71,7 +72,7 @@ struct Conversation: AsyncParsableCommand {
             let now = try await Conversation.read(id, "/explanation", from: client)
             switch output.output {
             case .json:
-                let all = JSONValue.object(["offers": explanations["items"] ?? .array([]), "now": now])
+                let all = JSONValue.object(["offers": explanations["items"] ?? .list([]), "now": now])
                 Console.say(String(decoding: try all.json(pretty: true), as: UTF8.self))
             case .table: for line in ConversationStory(found, explanations, now).lines { Console.say(line) }
             }

@@ -1,4 +1,5 @@
 import Foundation
+package import JSONDocuments
 
 /// What `tandemctl conversation explain` says: why each offer was made, and why a conversation waits now.
 package struct ConversationStory {
@@ -9,7 +10,7 @@ package struct ConversationStory {
     /// - Parameters: the answers of `/conversations/{id}`, its `/explanations` and its `/explanation`.
     package init(_ conversation: JSONValue, _ explanations: JSONValue, _ now: JSONValue) {
         self.conversation = conversation
-        self.explanations = explanations["items"]?.items ?? []
+        self.explanations = explanations["items"]?.list ?? []
         self.now = now
     }
 
@@ -28,7 +29,7 @@ package struct ConversationStory {
         case "selfService": return "in self-service, with the fallback queue \(queue)"
         case "scheduled": return "to be called later, for the queue \(queue)"
         default:
-            guard let owner = conversation["owner"]?.text else { return "\(state) in the queue \(queue)" }
+            guard let owner = conversation["owner"]?.shown else { return "\(state) in the queue \(queue)" }
             return "\(state), with \(owner) of the queue \(queue)"
         }
     }
@@ -39,7 +40,7 @@ package struct ConversationStory {
         let agent = word(offer, "agent")
         let waited = Self.span(offer["waitingSince"], offer["offeredAt"])
         var line = "\(clock(offer["offeredAt"]))  "
-        switch offer["role"]?.text {
+        switch offer["role"]?.shown {
         case "consult": line += "asked \(agent) to help"
         case "conference": line += "asked \(agent) to join"
         default: line += "offered to \(agent) after \(waited)"
@@ -70,8 +71,8 @@ package struct ConversationStory {
     }
 
     private func beaten(_ offer: JSONValue) -> String? {
-        let bids = (offer["beaten"]?.items ?? []).map { bid in
-            let unit = bid["ordering"]?.text == "priority" ? "priority" : "rank"
+        let bids = (offer["beaten"]?.list ?? []).map { bid in
+            let unit = bid["ordering"]?.shown == "priority" ? "priority" : "rank"
             let order = count(bid, "queueOrder") == 0 ? "" : ", queue order \(count(bid, "queueOrder"))"
             return "\(word(bid, "queue")) (\(unit) \(Self.rounded(bid["rank"]?.number ?? 0))\(order))"
         }
@@ -84,7 +85,7 @@ package struct ConversationStory {
         case "lastAgent": parts.append("It waited for the agent of the last exchange")
         case "direct": parts.append("It was for one named agent")
         case "preferred":
-            let names = (answer["preferredAgents"]?.items ?? []).map { "\(word($0, "agent")) (\(count($0, "score")))" }
+            let names = (answer["preferredAgents"]?.list ?? []).map { "\(word($0, "agent")) (\(count($0, "score")))" }
             parts.append("It was for preferred agents\(names.isEmpty ? "" : ": " + names.joined(separator: ", "))")
         default: break
         }
@@ -92,15 +93,15 @@ package struct ConversationStory {
             let since = Self.moment(" at", answer["ringSince"], of: answer)
             parts.append("ring \(Int(ring)) \(since.isEmpty ? "was open" : "opened" + since)")
         }
-        if let groups = answer["groups"]?.items, !groups.isEmpty {
-            parts.append("opened to \(groups.map(\.text).joined(separator: ", "))")
+        if let groups = answer["groups"]?.list, !groups.isEmpty {
+            parts.append("opened to \(groups.map(\.shown).joined(separator: ", "))")
         }
-        if let dropped = answer["droppedSkills"]?.items, !dropped.isEmpty {
-            parts.append("dropped \(dropped.map(\.text).joined(separator: " and "))")
+        if let dropped = answer["droppedSkills"]?.list, !dropped.isEmpty {
+            parts.append("dropped \(dropped.map(\.shown).joined(separator: " and "))")
         }
-        for decision in answer["decisions"]?.items ?? [] {
-            let rows = (decision["rows"]?.items ?? []).map { "row \(Int($0.number ?? 0))" }.joined(separator: ", ")
-            let table = "\(decision["table"]?.text ?? ""), version \(Int(decision["version"]?.number ?? 0))"
+        for decision in answer["decisions"]?.list ?? [] {
+            let rows = (decision["rows"]?.list ?? []).map { "row \(Int($0.number ?? 0))" }.joined(separator: ", ")
+            let table = "\(decision["table"]?.shown ?? ""), version \(Int(decision["version"]?.number ?? 0))"
             parts.append("decided by the table \(table), \(rows.isEmpty ? "no matching row" : rows)")
         }
         if let skills = Self.skills(answer) { parts.append("asked for \(skills)") }
@@ -110,14 +111,14 @@ package struct ConversationStory {
     }
 
     private func choice(_ offer: JSONValue) -> String? {
-        switch offer["soughtFor"]?.text {
+        switch offer["soughtFor"]?.shown {
         case "assignment": return "It was meant for this agent alone."
         case "taken": return "The agent picked it from the line."
         case "forced": return "It was given to this agent, whatever was in hand."
         default: break
         }
-        let candidates = offer["candidates"]?.items ?? []
-        if offer["soughtFor"]?.text == "agent" {
+        let candidates = offer["candidates"]?.list ?? []
+        if offer["soughtFor"]?.shown == "agent" {
             return "The agent had got free, and this was the first that it could take\(crew(offer))."
         }
         let names = candidates.map { candidate in
@@ -165,7 +166,7 @@ package struct ConversationStory {
         if !counts.isEmpty {
             lines.append("  Agents: \(counts.joined(separator: ", "))\(lacking.isEmpty ? "" : " (\(lacking))").")
         }
-        let changes = (now["nextChange"]?.items ?? []).map { Self.changes[$0.text] ?? $0.text }
+        let changes = (now["nextChange"]?.list ?? []).map { Self.changes[$0.shown] ?? $0.shown }
         if !changes.isEmpty { lines.append("  At \(clock(now["nextChangeAt"])) \(changes.joined(separator: ", ")).") }
         return lines
     }
@@ -179,21 +180,21 @@ package struct ConversationStory {
 
     // MARK: words
 
-    private func word(_ value: JSONValue, _ name: String) -> String { value[name]?.text ?? "–" }
+    private func word(_ value: JSONValue, _ name: String) -> String { value[name]?.shown ?? "–" }
     private func count(_ value: JSONValue, _ name: String) -> Int { Int(value[name]?.number ?? 0) }
-    private func clock(_ time: JSONValue?) -> String { String((time?.text ?? "–").dropFirst(11).prefix(8)) }
+    private func clock(_ time: JSONValue?) -> String { String((time?.shown ?? "–").dropFirst(11).prefix(8)) }
 
     private static func lacking(_ counts: JSONValue?) -> String {
-        guard case .object(let skills)? = counts else { return "" }
+        guard let skills = counts?.dictionary else { return "" }
         return skills.sorted { $0.key < $1.key }.compactMap { skill, count in
             count.number.flatMap { $0 > 0 ? "\(Int($0)) without \(skill)" : nil }
         }.joined(separator: ", ")
     }
 
     private static func skills(_ answer: JSONValue) -> String? {
-        guard let skills = answer["skills"]?.items, !skills.isEmpty else { return nil }
+        guard let skills = answer["skills"]?.list, !skills.isEmpty else { return nil }
         return skills.map { skill in
-            (skill["skill"]?.text ?? "–") + (skill["minimumProficiency"]?.number.map { " from \(rounded($0))" } ?? "")
+            (skill["skill"]?.shown ?? "–") + (skill["minimumProficiency"]?.number.map { " from \(rounded($0))" } ?? "")
         }.joined(separator: " and ")
     }
 

@@ -1,6 +1,7 @@
 import APIClient
 import ArgumentParser
 import Foundation
+import JSONDocuments
 import NIOPosix
 import TextFiles
 
@@ -127,7 +128,7 @@ struct ServerOptions: ParsableArguments {
     }
 
     private static func token(in text: String, from source: String) throws -> String {
-        if case .string(let token)? = (try? JSONValue(json: Array(text.utf8)))?["admin"] { return token }
+        if case .text(let token)? = (try? JSONValue(json: Array(text.utf8)))?["admin"] { return token }
         let token = text.trimmingCharacters(in: .whitespacesAndNewlines)
         guard !token.isEmpty, token.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "-._~+/=".contains($0)) })
         else {

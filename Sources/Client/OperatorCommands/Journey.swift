@@ -1,5 +1,6 @@
 import APIClient
 import ArgumentParser
+import JSONDocuments
 
 /// `tandemctl journey`.
 struct Journey: AsyncParsableCommand {
@@ -37,7 +38,7 @@ struct Journey: AsyncParsableCommand {
                 cursor = page.next
             } while cursor != nil && events.count < limit
             switch output.output {
-            case .json: Console.say(String(decoding: try JSONValue.array(events).json(pretty: true), as: UTF8.self))
+            case .json: Console.say(String(decoding: try JSONValue.list(events).json(pretty: true), as: UTF8.self))
             case .table: Self.show(events, hasMore: cursor != nil)
             }
         }
@@ -47,11 +48,11 @@ struct Journey: AsyncParsableCommand {
             var table = TextTable("TIME", "EVENT", "CONVERSATION", "WHAT")
             for event in events {
                 var what: [String] = []
-                if case .object(let attributes)? = event["attributes"] {
-                    what = attributes.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value.text)" }
+                if let attributes = event["attributes"]?.dictionary {
+                    what = attributes.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value.shown)" }
                 }
                 table.add([
-                    event["time"]?.text ?? "–", event["type"]?.text ?? "–", event["conversation"]?.text ?? "–",
+                    event["time"]?.shown ?? "–", event["type"]?.shown ?? "–", event["conversation"]?.shown ?? "–",
                     what.joined(separator: ", "),
                 ])
             }
@@ -98,6 +99,6 @@ struct Journey: AsyncParsableCommand {
             throw CommandFailure(
                 .failed, "The journey of \(customer) could not be read: \(reasons) Check the id and the token.")
         }
-        return (found["items"]?.items ?? [], found["nextCursor"]?.text)
+        return (found["items"]?.list ?? [], found["nextCursor"]?.shown)
     }
 }

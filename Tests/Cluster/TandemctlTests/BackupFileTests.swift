@@ -1,4 +1,5 @@
 import Foundation
+import JSONDocuments
 import OperatorCommands
 import Testing
 
@@ -7,14 +8,14 @@ import Testing
 
     private func written(format: UInt32 = 24) throws -> Data {
         var file = try BackupFile.Writer(path, .records, header: BackupHeader(cluster: "7", format: format))
-        for id in ["a", "b"] { try file.write(.object(["kind": .string("customer"), "id": .string(id)])) }
+        for id in ["a", "b"] { try file.write(.object(["kind": .text("customer"), "id": .text(id)])) }
         try file.finish()
         return try #require(FileManager.default.contents(atPath: path))
     }
 
     private func read(_ kind: BackupFile.Kind = .records) async throws -> [String] {
         var ids: [String] = []
-        try await BackupFile.read(path, kind) { ids.append($0["id"]?.text ?? "") }
+        try await BackupFile.read(path, kind) { ids.append($0["id"]?.shown ?? "") }
         return ids
     }
 
@@ -24,7 +25,7 @@ import Testing
     ) async throws {
         defer { try? FileManager.default.removeItem(atPath: path) }
         let line = try written(format: format).prefix { $0 != UInt8(ascii: "\n") }
-        #expect(try JSONValue(json: Array(line))["version"] == .number(version))
+        #expect(try JSONValue(json: Array(line))["version"]?.number == version)
         #expect(try await BackupFile.read(path, .records) { _ in }.format == format)
     }
 

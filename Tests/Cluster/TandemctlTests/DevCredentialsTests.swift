@@ -1,5 +1,6 @@
 import Cryptography
 import Foundation
+import JSONDocuments
 import OperatorCommands
 import Primitives
 import Testing
@@ -24,7 +25,7 @@ import Testing
     private func claims(_ name: String, onDay number: Int64) throws -> TokenClaims {
         let tokens = try JSONValue(json: Array(try folder.read("tokens.json").utf8))
         return try TokenVerifier(keySet: try folder.read("certs/jwks.json"))
-            .verify(try #require(tokens[name]).text, now: day(number))
+            .verify(try #require(tokens[name]).shown, now: day(number))
     }
 
     @Test func `certificates are renewed before they expire, and the signing key never`() throws {

@@ -1,4 +1,5 @@
 import Foundation
+import JSONDocuments
 import NodeIO
 import OperatorCommands
 import Primitives
@@ -31,9 +32,9 @@ import Yams
         #expect(try NodeConfiguration(yaml: layout.nodeConfiguration(2)).data.directory == directory + "/data/n2")
         let text = layout.appsConfiguration(listeningOn: 9000, web: directory, servesDemo: true)
         let apps = try YAMLDecoder().decode(JSONValue.self, from: text)
-        #expect(apps["web"] == .object(["directory": .string(directory), "demo": .bool(true)]))
+        #expect(apps["web"]?["directory"] == .text(directory) && apps["web"]?["demo"]?.shown == "true")
         #expect(
-            apps["cluster"]?["nodes"] == .array([.string("http://127.0.0.1:9001"), .string("http://127.0.0.1:9002")]))
+            apps["cluster"]?["nodes"] == .list([.text("http://127.0.0.1:9001"), .text("http://127.0.0.1:9002")]))
     }
 }
 

@@ -1,3 +1,4 @@
+import JSONDocuments
 import Testing
 import OperatorCommands
 
@@ -14,16 +15,16 @@ import OperatorCommands
         let names = ["n1", "n2", "n3"]
         let health = names.map { name -> JSONValue in
             var fields: [String: JSONValue] = [
-                "node": .string(name), "reachable": .bool(true), "version": .string("1"), "clockOffsetMs": .number(-20),
+                "node": .text(name), "reachable": .flag(true), "version": .text("1"), "clockOffsetMs": .number(-20),
                 "fsyncP99Ms": .number(4.096), "certificateDaysLeft": .number(365), "groupsRepairing": .number(0),
-                "groupsLeaderless": .number(0), "diskIsFull": .bool(false), "duty": .string("leads"),
+                "groupsLeaderless": .number(0), "diskIsFull": .flag(false), "duty": .text("leads"),
             ]
             if name == "n2" { fields.merge(node) { $1 } }
             return .object(fields)
         }
         let members = names.map { name -> JSONValue in
             var fields: [String: JSONValue] = [
-                "id": .string(name), "state": .string("alive"), "linked": .bool(true), "draining": .bool(false),
+                "id": .text(name), "state": .text("alive"), "linked": .flag(true), "draining": .flag(false),
             ]
             if name == "n2" { fields.merge(member) { $1 } }
             return .object(fields)
@@ -32,21 +33,21 @@ import OperatorCommands
             let states = number == 1 && !conditions.isEmpty ? conditions : ["intact", "intact", "intact"]
             var fields: [String: JSONValue] = [
                 "shard": .number(Double(number)),
-                "replicas": .array(
+                "replicas": .list(
                     zip(names, states).map { name, state in
                         let role = learners.contains(name) ? "learner" : "follower"
                         return .object([
-                            "node": .string(name), "condition": .string(state), "role": .string(role),
+                            "node": .text(name), "condition": .text(state), "role": .text(role),
                         ])
                     }),
             ]
-            fields["leader"] = number == 1 ? leader.map { .string($0) } : .string("n1")
+            fields["leader"] = number == 1 ? leader.map { .text($0) } : .text("n1")
             return .object(fields)
         }
         return ClusterReading(
-            cluster: .object(["nodes": .array(members), "keyStoreLeader": .string("n1")]),
-            health: .object(["items": .array(health)]),
-            shards: .object(["items": .array(shards)]), operations: try operations.map { try Self.json($0) })
+            cluster: .object(["nodes": .list(members), "keyStoreLeader": .text("n1")]),
+            health: .object(["items": .list(health)]),
+            shards: .object(["items": .list(shards)]), operations: try operations.map { try Self.json($0) })
     }
 
     private func only(_ reading: ClusterReading) throws -> Finding {
@@ -67,7 +68,7 @@ import OperatorCommands
             ("certificateDaysLeft", .number(29), .warning, "ends in 29 days"),
             ("certificateDaysLeft", .number(6), .critical, "ends in 6 days"),
             ("certificateDaysLeft", .number(-1), .critical, "has ended"),
-            ("diskIsFull", .bool(true), .critical, "disk is full"),
+            ("diskIsFull", .flag(true), .critical, "disk is full"),
             ("groupsRepairing", .number(2), .warning, "2 of its replicas"),
             ("groupsLeaderless", .number(1e300), .warning, "knows no leader of 1000000000000000"),
         ]
@@ -85,23 +86,23 @@ import OperatorCommands
 
     @Test func `a clock that keeps a node from leading is critical`() throws {
         let finding = try only(
-            try reading(node: ["clockOffsetMs": .number(700), "duty": .string("clockIsOff")]))
+            try reading(node: ["clockOffsetMs": .number(700), "duty": .text("clockIsOff")]))
         #expect(finding.severity == .critical && finding.text.contains("leads nothing"))
     }
 
     @Test func `a missing link is blamed on the network, from both of its ends`() throws {
-        let near = try only(try reading(node: ["duty": .string("linkIsMissing")]))
+        let near = try only(try reading(node: ["duty": .text("linkIsMissing")]))
         #expect(near.severity == .critical && near.advice.contains("network"))
         let far = try only(
-            try reading(node: ["reachable": .bool(false), "version": .null], member: ["state": .string("alive")]))
+            try reading(node: ["reachable": .flag(false), "version": .null], member: ["state": .text("alive")]))
         #expect(far.advice.contains("network") && !far.advice.contains("replace"))
     }
 
     @Test func `a node that cannot be reached is named with reason and state`() throws {
         let finding = try only(
             try reading(
-                node: ["reachable": .bool(false), "reason": .string("no connection"), "version": .null],
-                member: ["state": .string("dead")]))
+                node: ["reachable": .flag(false), "reason": .text("no connection"), "version": .null],
+                member: ["state": .text("dead")]))
         #expect(finding.severity == .critical && finding.subject == "n2")
         #expect(finding.text.contains("no connection") && finding.text.contains("dead"))
         #expect(finding.advice.contains("node replace n2"))
@@ -122,15 +123,15 @@ import OperatorCommands
     }
 
     @Test func `versions that differ are listed`() throws {
-        let finding = try only(try reading(node: ["version": .string("2")]))
+        let finding = try only(try reading(node: ["version": .text("2")]))
         #expect(finding.text.contains("1 on n1, n3; 2 on n2"))
     }
 
     @Test func `draining is a notice, and comes last`() throws {
         let findings = Diagnosis.findings(
             try reading(
-                node: ["diskIsFull": .bool(true), "fsyncP99Ms": .number(100)],
-                member: ["draining": .bool(true), "replicas": .number(4)]))
+                node: ["diskIsFull": .flag(true), "fsyncP99Ms": .number(100)],
+                member: ["draining": .flag(true), "replicas": .number(4)]))
         #expect(findings.map(\.severity) == [.critical, .warning, .notice])
         #expect(findings.last?.text.contains("still keeps 4 shards") == true)
     }
@@ -164,7 +165,7 @@ import OperatorCommands
     }
 
     @Test func `answers of any shape give findings, not a crash`() {
-        let odd = JSONValue.object(["items": .array([.null, .number(1), .object([:])]), "nodes": .string("x")])
+        let odd = JSONValue.object(["items": .list([.null, .number(1), .object([:])]), "nodes": .text("x")])
         let findings = Diagnosis.findings(ClusterReading(cluster: .null, health: odd, shards: odd, operations: odd))
         #expect(findings.allSatisfy { !$0.advice.isEmpty } && !findings.isEmpty)
     }

@@ -1,12 +1,13 @@
+import JSONDocuments
 import OperatorCommands
 import Testing
 
 @Suite struct FloorStatusTests {
     private func hint(floor: Double, newest: [Double]) throws -> String? {
         let nodes = newest.enumerated().map { index, newest in
-            JSONValue.object(["id": .string("n\(index + 1)"), "oldest": .number(1), "newest": .number(newest)])
+            JSONValue.object(["id": .text("n\(index + 1)"), "oldest": .number(1), "newest": .number(newest)])
         }
-        return try FloorStatus(.object(["floor": .number(floor), "nodes": .array(nodes)])).hint
+        return try FloorStatus(.object(["floor": .number(floor), "nodes": .list(nodes)])).hint
     }
 
     @Test func `the hint names the next step of an upgrade`() throws {

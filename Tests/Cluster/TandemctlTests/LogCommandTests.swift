@@ -1,4 +1,5 @@
 import Foundation
+import JSONDocuments
 import NodeIO
 import NodeLog
 import Testing
@@ -76,7 +77,7 @@ import OperatorCommands
         let verdict = try LogVerdict(of: try LogDirectory(folder.path))
         #expect(verdict.isWhole && verdict.failure(folder.path) == nil)
         #expect(verdict.lines.count == 2, "\(verdict.lines)")
-        #expect(verdict.json["isWhole"] == .bool(true) && verdict.json["groups"] == .number(2))
+        #expect(verdict.json["isWhole"] == .flag(true) && verdict.json["groups"] == 2)
         #expect(try Data(contentsOf: URL(filePath: folder.segment)) == before)
         _ = try open(folder)
     }
@@ -172,26 +173,26 @@ import OperatorCommands
         let listing = try ArchiveListing(try LogDirectory(folder.path))
         #expect(listing.lines.last == "2 files, 18 entries" && listing.lines.count == 4, "\(listing.lines)")
         #expect(try ArchiveListing(try LogDirectory(folder.path), group: 4).lines.last == "0 files, 0 entries")
-        guard case .array(let files) = listing.json else { return #expect(Bool(false), "no list") }
+        guard case .list(let files) = listing.json else { return #expect(Bool(false), "no list") }
         #expect(files.map { $0["parts"] } == [.number(8), .number(1)])
     }
 
     @Test func `the listing as JSON is one value`() throws {
         let found = try records(try written())
         #expect(found.count == 4)
-        #expect(found.map { $0["group"] } == [.number(1), .number(2), .number(1), .number(2)])
-        #expect(found[2]["entries"] == .number(3) && found[2]["isDamaged"] == .bool(false))
+        #expect(found.map { $0["group"] } == [1, 2, 1, 2])
+        #expect(found[2]["entries"] == 3 && found[2]["isDamaged"] == .flag(false))
     }
 
     private func records(_ folder: Folder) throws -> [JSONValue] {
         var text = ""
         try LogListing().writeJSON(try LogDirectory(folder.path)) { text += $0 + "\n" }
-        guard case .array(let records)? = try JSONValue(json: Array(text.utf8))["records"] else { return [] }
+        guard case .list(let records)? = try JSONValue(json: Array(text.utf8))["records"] else { return [] }
         return records
     }
 
     private static func whole(_ value: JSONValue) -> Int? {
-        if case .number(let number) = value { Int(exactly: number) } else { nil }
+        value.integer.map { Int($0) }
     }
 
     @Test func `an export is a new file for its owner alone`() throws {

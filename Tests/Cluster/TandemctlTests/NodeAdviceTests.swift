@@ -1,9 +1,10 @@
+import JSONDocuments
 import Testing
 import OperatorCommands
 
 @Suite struct NodeAdviceTests {
     private func advice(_ state: String, linked: Bool) -> [String] {
-        NodeAdvice.lines([.object(["id": .string("n2"), "state": .string(state), "linked": .bool(linked)])])
+        NodeAdvice.lines([.object(["id": .text("n2"), "state": .text(state), "linked": .flag(linked)])])
     }
 
     @Test func `nothing is said of a node that is well`() { #expect(advice("alive", linked: true).isEmpty) }

@@ -1,10 +1,11 @@
+import JSONDocuments
 import Testing
 import OperatorCommands
 
 /// What is said of an operation, of a node that is being emptied, and of the registry.
 @Suite struct OperationTextTests {
     private func operation(_ fields: [String: Double], state: String = "running") -> JSONValue {
-        var all: [String: JSONValue] = ["id": .string("op-3"), "kind": .string("drain"), "state": .string(state)]
+        var all: [String: JSONValue] = ["id": .text("op-3"), "kind": .text("drain"), "state": .text(state)]
         for (name, number) in fields { all[name] = .number(number) }
         return .object(all)
     }
@@ -34,10 +35,10 @@ import OperatorCommands
 
     @Test func `a step shows its stages in seconds since it began`() {
         let step = JSONValue.object([
-            "shard": .number(7), "from": .array([.string("n1"), .string("n2")]),
-            "to": .array([.string("n3"), .string("n2")]),
-            "state": .string("done"), "startedAt": .string("2026-11-22T10:00:00.000Z"),
-            "learningAt": .string("2026-11-22T10:00:00.250Z"), "endedAt": .string("2026-11-22T10:01:01.500Z"),
+            "shard": .number(7), "from": .list([.text("n1"), .text("n2")]),
+            "to": .list([.text("n3"), .text("n2")]),
+            "state": .text("done"), "startedAt": .text("2026-11-22T10:00:00.000Z"),
+            "learningAt": .text("2026-11-22T10:00:00.250Z"), "endedAt": .text("2026-11-22T10:01:01.500Z"),
         ])
         #expect(
             StepText.row(step)
@@ -49,20 +50,20 @@ import OperatorCommands
         let plan = try JSONValue(json: Array(#"{"steps":[{"shard":7,"from":["n1","n2"],"to":["n3","n2"]}]}"#.utf8))
         let expected = ["SHARD  FROM   TO", "7      n1 n2  n3 n2", "1 move; nothing was changed. Go on."]
         #expect(PlanText.lines(plan, idle: "None.", advice: "Go on.") == expected)
-        #expect(PlanText.lines(.object(["steps": .array([])]), idle: "None.") == ["None."])
+        #expect(PlanText.lines(.object(["steps": .list([])]), idle: "None.") == ["None."])
     }
 
     @Test func `who leads the registry is said, also when nobody is known to`() {
-        #expect(RegistryText.line(.object(["registryLeader": .string("n2")])) == "The registry is led by n2.")
+        #expect(RegistryText.line(.object(["registryLeader": .text("n2")])) == "The registry is led by n2.")
         #expect(RegistryText.line(.object([:])).contains("Nobody is known"))
         #expect(RegistryText.line(.object(["registryLeader": .null])).contains("Nobody is known"))
-        #expect(!RegistryText.line(.object(["registryLeader": .string("n\u{1B}[2J")])).contains("\u{1B}"))
+        #expect(!RegistryText.line(.object(["registryLeader": .text("n\u{1B}[2J")])).contains("\u{1B}"))
     }
 
     @Test func `advice for a node that is being emptied, and for one that is empty`() {
         func node(_ replicas: Double) -> JSONValue {
             .object([
-                "id": .string("n4"), "state": .string("alive"), "linked": .bool(true), "draining": .bool(true),
+                "id": .text("n4"), "state": .text("alive"), "linked": .flag(true), "draining": .flag(true),
                 "replicas": .number(replicas),
             ])
         }

@@ -1,3 +1,4 @@
+import JSONDocuments
 import OperatorCommands
 import Primitives
 import Routing

@@ -74,7 +74,7 @@ struct AgentSheet {
     }
 
     /// The `assigned` agents leave the queues that they are not `joining`. All other members stay.
-    private mutating func addMemberLists(_ joining: [String: [YAMLNode]], of assigned: Set<String>, stored: [Document])
+    private mutating func addMemberLists(_ joining: [String: [YAMLNode]], of assigned: Set<String>, stored: [JSONValue])
     {
         var members: [String: [String]] = [:]
         for list in stored { members[list["id"]?.text ?? ""] = list["items"]?.list?.compactMap { $0["agent"]?.text } }

@@ -78,23 +78,23 @@ struct ApplyOutcome {
     }
 
     /// After a refusal, the valid changes count as skipped.
-    private var summary: Document {
+    private var summary: JSONValue {
         let shown = report.items.filter { !isRefused || $0.outcome == .refused || $0.outcome == .unchanged }
-        let entries = shown.map { result -> Document in
-            func texts(_ problems: [FieldProblem]) -> Document? {
+        let entries = shown.map { result -> JSONValue in
+            func texts(_ problems: [FieldProblem]) -> JSONValue? {
                 problems.isEmpty ? nil : .list(problems.map { .text(Self.text(of: $0)) })
             }
             return result.json.setting("kind", to: .text(KindDescriptor.key(of: result.kind)))
                 .setting("place", to: .text(sources[result.name]?.place ?? ""))
                 .setting("errors", to: texts(result.errors)).setting("warnings", to: texts(result.warnings))
         }
-        let errors = allMistakes.map { mistake -> Document in
+        let errors = allMistakes.map { mistake -> JSONValue in
             .fields([
                 "file": .text(mistake.file), "line": mistake.line.map { .integer(Int64($0)) },
                 "detail": .text(mistake.text),
             ])
         }
-        var summary: Document = [
+        var summary: JSONValue = [
             "file": .text(name), "dryRun": .flag(isDryRun), "applied": .flag(report.isApplied),
             "atomic": .flag(report.isAtomic), "entries": .list(entries), "errors": .list(errors),
         ]

@@ -80,12 +80,12 @@ package struct ApplyRun: Sendable {
     /// What a refusal says (RFC 9457): each field with its pointer, or the detail, or the status alone.
     package static func reasons(_ response: APIResponse) -> [String] {
         guard let problem = try? JSONValue(json: response.body) else { return ["status \(response.status)"] }
-        let fields = (problem["errors"]?.items ?? []).map { error in
-            "\(error["pointer"]?.text ?? ""): \(error["detail"]?.text ?? "not accepted")"
+        let fields = (problem["errors"]?.list ?? []).map { error in
+            "\(error["pointer"]?.shown ?? ""): \(error["detail"]?.shown ?? "not accepted")"
         }
         if !fields.isEmpty { return fields }
-        let title = problem["title"]?.text ?? "refused"
-        let detail = problem["detail"].map { ": \($0.text)" } ?? ""
+        let title = problem["title"]?.shown ?? "refused"
+        let detail = problem["detail"].map { ": \($0.shown)" } ?? ""
         return ["status \(response.status), \(title)\(detail)"]
     }
 }

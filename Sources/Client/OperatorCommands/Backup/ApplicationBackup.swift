@@ -1,5 +1,6 @@
 import APIClient
 import Foundation
+import JSONDocuments
 
 /// The applications' part of a backup: a manifest, the database's rows and the stored files, in a file of its own.
 struct ApplicationBackup {
@@ -20,11 +21,11 @@ struct ApplicationBackup {
         let response = try await send("POST", "backups", allowing: [404])
         guard response.status != 404 else { return nil }
         let manifest = try JSONValue(json: response.body)
-        let backup = "backups/\(manifest["id"]?.text ?? "")"
+        let backup = "backups/\(manifest["id"]?.shown ?? "")"
         var file: BackupFile.Writer?
         do {
             file = try BackupFile.Writer(path, .applications, header: header)
-            try file?.write(.object(["kind": .string("manifest"), "manifest": manifest]))
+            try file?.write(.object(["kind": .text("manifest"), "manifest": manifest]))
             try await readRecords(of: backup) { try file?.write(.object($0)) }
             try await send("DELETE", backup)
             return file
@@ -38,18 +39,18 @@ struct ApplicationBackup {
     private func readRecords(of backup: String, each: ([String: JSONValue]) throws -> Void) async throws {
         try await readPages("\(backup)/rows") { page in
             guard let table = page["table"], let content = page["content"] else { return }
-            try each(["kind": .string("rows"), "table": table, "content": content])
+            try each(["kind": .text("rows"), "table": table, "content": content])
         }
         var missing = 0
         try await readPages("\(backup)/files") { page in
-            for id in (page["items"]?.items ?? []).compactMap({ $0["id"] }) {
-                let response = try await send("GET", "\(backup)/files/\(id.text)")
+            for id in (page["items"]?.list ?? []).compactMap({ $0["id"] }) {
+                let response = try await send("GET", "\(backup)/files/\(id.shown)")
                 if response.status == 204 {
                     missing += 1
                 } else {
                     try each([
-                        "kind": .string("file"), "id": id,
-                        "content": .string(Data(response.body).base64EncodedString()),
+                        "kind": .text("file"), "id": id,
+                        "content": .text(Data(response.body).base64EncodedString()),
                     ])
                 }
             }
@@ -65,7 +66,7 @@ struct ApplicationBackup {
         while let current = query {
             let page = try JSONValue(json: await send("GET", list + current).body)
             try await each(page)
-            query = page["nextCursor"].map { "?cursor=\(ApplyRun.escaped($0.text))" }
+            query = page["nextCursor"].map { "?cursor=\(ApplyRun.escaped($0.shown))" }
         }
     }
 

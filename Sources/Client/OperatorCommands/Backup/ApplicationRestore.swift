@@ -1,5 +1,6 @@
 import APIClient
 import Foundation
+import JSONDocuments
 
 /// Restores an ``ApplicationBackup``. The cluster must be restored first, because it decides which data was erased.
 struct ApplicationRestore {
@@ -7,7 +8,7 @@ struct ApplicationRestore {
 
     private let backup: ApplicationBackup
     private let manifest: JSONValue
-    private var route: String { "restores/\(ApplyRun.escaped(manifest["id"]?.text ?? ""))" }
+    private var route: String { "restores/\(ApplyRun.escaped(manifest["id"]?.shown ?? ""))" }
 
     /// Verifies the whole file. Returns nil if there is none.
     init?(_ backup: ApplicationBackup, of cluster: String) async throws {
@@ -23,7 +24,7 @@ struct ApplicationRestore {
     /// Checks that the server accepts the backup. Returns whether an earlier run has already restored the database.
     func begin(replacing: Bool) async throws -> Bool {
         let input = JSONValue.object([
-            "versions": manifest["versions"] ?? .null, "replace": .bool(replacing),
+            "versions": manifest["versions"] ?? .null, "replace": .flag(replacing),
             "keyFingerprint": manifest["keyFingerprint"] ?? .null,
         ])
         let response = try await backup.send("PUT", route, json: input, allowing: [404, 409])
@@ -38,7 +39,7 @@ struct ApplicationRestore {
             let advice = " Add --replace-applications to replace that data, or --cluster-only to keep it."
             throw CommandFailure(
                 .failed,
-                "\(status["detail"]?.text ?? "") Nothing was done.\(status["type"]?.text == "database-in-use" ? advice : "")"
+                "\(status["detail"]?.shown ?? "") Nothing was done.\(status["type"]?.shown == "database-in-use" ? advice : "")"
             )
         }
         if status["keyFingerprint"] != manifest["keyFingerprint"] {
@@ -46,7 +47,7 @@ struct ApplicationRestore {
                 "Warning: keys.secret differs from that of the backup. Put the old file back, or set the secrets of "
                     + "webhooks, integrations and identity providers again.")
         }
-        return status["state"]?.text == "done"
+        return status["state"]?.shown == "done"
     }
 
     func restoreDatabase(erasing digests: ErasureDigests) async throws {
@@ -56,18 +57,18 @@ struct ApplicationRestore {
             try await backup.send("POST", "\(route)/rows?\(query)", bytes: Array(content.utf8))
             batches += 1
         }
-        try await each("rows") { try await upload($0["content"]?.text ?? "", to: $0["table"]?.text ?? "") }
+        try await each("rows") { try await upload($0["content"]?.shown ?? "", to: $0["table"]?.shown ?? "") }
         for content in digests.batches { try await upload(content, to: ErasureDigests.table) }
         let deadline = ContinuousClock.now + Self.timeLimit
         while ContinuousClock.now < deadline {
-            let input = JSONValue.object(["batches": .number(Double(batches))])
+            let input = JSONValue.object(["batches": .whole(batches)])
             let status = try JSONValue(json: await backup.send("POST", "\(route)/finish", json: input).body)
-            switch status["state"]?.text {
+            switch status["state"]?.shown {
             case "running": try await Task.sleep(for: .milliseconds(250))
-            case "done": return Console.say("The database is restored as of \(manifest["time"]?.text ?? "").")
+            case "done": return Console.say("The database is restored as of \(manifest["time"]?.shown ?? "").")
             default:
                 throw CommandFailure(
-                    .failed, "The database was not restored and is unchanged: \(status["error"]?.text ?? "")")
+                    .failed, "The database was not restored and is unchanged: \(status["error"]?.shown ?? "")")
             }
         }
         throw CommandFailure(.timedOut, "The restore of the database is still running. Run this command again later.")
@@ -75,7 +76,8 @@ struct ApplicationRestore {
 
     func restoreFiles() async throws {
         try await each("file") { record in
-            guard let id = record["id"]?.text, let content = Data(base64Encoded: record["content"]?.text ?? "?") else {
+            guard let id = record["id"]?.shown, let content = Data(base64Encoded: record["content"]?.shown ?? "?")
+            else {
                 throw CommandFailure(.failed, "\(backup.path) has a file record that cannot be read.")
             }
             try await backup.send("PUT", "\(route)/files/\(ApplyRun.escaped(id))", bytes: Array(content))
@@ -85,7 +87,9 @@ struct ApplicationRestore {
 
     private func each(_ kind: String, _ body: (JSONValue) async throws -> Void) async throws {
         do {
-            try await BackupFile.read(backup.path, .applications) { if $0["kind"]?.text == kind { try await body($0) } }
+            try await BackupFile.read(backup.path, .applications) {
+                if $0["kind"]?.shown == kind { try await body($0) }
+            }
         } catch let error as APIClientError {
             throw CommandFailure(error, doing: "The restore was interrupted; run this command again")
         }

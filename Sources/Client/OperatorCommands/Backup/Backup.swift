@@ -1,6 +1,7 @@
 import APIClient
 import ArgumentParser
 import Foundation
+import JSONDocuments
 
 /// `tandemctl backup`.
 struct Backup: AsyncParsableCommand {
@@ -27,8 +28,8 @@ struct Backup: AsyncParsableCommand {
         var file = try BackupFile.Writer(path, kind, header: header)
         do {
             while true {
-                for item in page["items"]?.items ?? [] { try file.write(item) }
-                guard let cursor = page["nextCursor"]?.text else { break }
+                for item in page["items"]?.list ?? [] { try file.write(item) }
+                guard let cursor = page["nextCursor"]?.shown else { break }
                 page = try await self.page(of: list, after: cursor, from: client)
                 guard BackupHeader(fields: page)?.format == header.format else {
                     throw CommandFailure(.failed, "The version floor rose during the backup. Run the command again.")

@@ -1,4 +1,5 @@
 import Foundation
+package import JSONDocuments
 import Primitives
 
 /// A file of a backup: a line of JSON for each record, one that says what it is before them, and one behind them by which it is seen to be
@@ -33,7 +34,7 @@ package enum BackupFile {
 
         package func finish() throws {
             let tail: JSONValue = .object([
-                "kind": .string(BackupFile.end), "records": .number(Double(count)), "sum": .string("\(sum)"),
+                "kind": .text(BackupFile.end), "records": .whole(count), "sum": .text("\(sum)"),
             ])
             try file.write(try tail.json() + [UInt8(ascii: "\n")])
             try file.finish()
@@ -110,8 +111,8 @@ package enum BackupFile {
                 return nil
             }
             guard !isWhole, let value = try? JSONValue(json: line) else { throw broken(path, behind: count) }
-            if value["kind"]?.text == BackupFile.end {
-                isWhole = value["records"]?.number == Double(count) && value["sum"]?.text == "\(sum)"
+            if value["kind"]?.shown == BackupFile.end {
+                isWhole = value["records"]?.number == Double(count) && value["sum"]?.shown == "\(sum)"
                 guard isWhole else { throw broken(path, behind: count) }
                 return nil
             }

@@ -1,3 +1,4 @@
+import JSONDocuments
 import Primitives
 
 /// The first line of a backup file or a file of keys.
@@ -13,8 +14,8 @@ package struct BackupHeader: Sendable, Equatable {
 
     /// Reads the fields that a header shares with a page of the backup API. Format 23 did not name itself.
     init?(fields: JSONValue) {
-        let number = (fields["format"] ?? .number(Double(FormatVersion.v23.rawValue))).number
-        guard let cluster = fields["cluster"]?.text, let format = number.flatMap({ UInt32(exactly: $0) }) else {
+        let number = (fields["format"] ?? .whole(FormatVersion.v23.rawValue)).number
+        guard let cluster = fields["cluster"]?.shown, let format = number.flatMap({ UInt32(exactly: $0) }) else {
             return nil
         }
         self.init(cluster: cluster, format: format)
@@ -22,7 +23,7 @@ package struct BackupHeader: Sendable, Equatable {
 
     /// Parses the first line of a file, and refuses a format that this build does not read.
     init(line: [UInt8], of path: String, _ kind: BackupFile.Kind) throws(CommandFailure) {
-        guard let value = try? JSONValue(json: line), value["kind"]?.text == kind.rawValue,
+        guard let value = try? JSONValue(json: line), value["kind"]?.shown == kind.rawValue,
             let header = BackupHeader(fields: value)
         else { throw CommandFailure(.failed, "\(path) does not begin as a \(kind.rawValue); nothing was done.") }
         guard FormatVersion(rawValue: header.format) != nil else {
@@ -34,7 +35,7 @@ package struct BackupHeader: Sendable, Equatable {
         guard value["version"]?.number == header.fileVersion else {
             throw CommandFailure(
                 .failed,
-                "\(path) has file version \(value["version"]?.text ?? "none"), which this release does not read "
+                "\(path) has file version \(value["version"]?.shown ?? "none"), which this release does not read "
                     + "with format \(header.format); nothing was done.")
         }
         self = header
@@ -45,8 +46,8 @@ package struct BackupHeader: Sendable, Equatable {
 
     func json(_ kind: BackupFile.Kind) -> JSONValue {
         .object([
-            "kind": .string(kind.rawValue), "version": .number(fileVersion), "format": .number(Double(format)),
-            "cluster": .string(cluster),
+            "kind": .text(kind.rawValue), "version": .number(fileVersion), "format": .whole(format),
+            "cluster": .text(cluster),
         ])
     }
 }

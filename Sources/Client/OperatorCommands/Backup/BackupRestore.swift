@@ -1,6 +1,7 @@
 import APIClient
 import ArgumentParser
 import Foundation
+import JSONDocuments
 import Primitives
 
 /// `tandemctl backup restore`.
@@ -66,7 +67,7 @@ struct BackupRestore: AsyncParsableCommand {
         var run = RestoreRun(keys: known, client: try options.client())
         for kind in RestoreRun.kinds {
             try await BackupFile.read(file, .records) { record in
-                if record["kind"]?.text == kind { try await run.take(record) }
+                if record["kind"]?.shown == kind { try await run.take(record) }
             }
             try await run.finish(kind)
         }
@@ -123,13 +124,13 @@ struct RestoreRun {
     /// Whose keys a line of either file has or needs.
     static func holder(of line: JSONValue) -> String? {
         for kind in ["customer", "conversation"] {
-            if let id = line[kind]?.text { return "\(kind) \(id)" }
+            if let id = line[kind]?.shown { return "\(kind) \(id)" }
         }
         return nil
     }
 
     mutating func take(_ record: JSONValue) async throws {
-        guard case .object(var fields) = record else { return }
+        guard var fields = record.dictionary else { return }
         if let holder = Self.holder(of: record) {
             guard let keys = keys[holder] else { return tally.forgotten += 1 }
             fields["keys"] = keys
@@ -188,7 +189,7 @@ struct RestoreRun {
         } catch { throw CommandFailure(error, doing: "The backup was not restored as a whole") }
         // A record alone that is too large is no reason to leave out all others.
         if answer.status == 413, count == 1 {
-            return [.object(["status": .number(413), "detail": .string("too large")])]
+            return [.object(["status": .number(413), "detail": .text("too large")])]
         }
         guard answer.status == 200 else {
             throw CommandFailure(
@@ -206,10 +207,10 @@ struct RestoreRun {
         case 410: tally.forgotten += 1
         case .some(500...): left += 1
         default:
-            let errors = (result["errors"]?.items ?? []).compactMap { $0["detail"]?.text }
-            let reason = errors.isEmpty ? result["detail"]?.text ?? "no reason" : errors.joined(separator: "; ")
-            refused.append(("\(record["kind"]?.text ?? "") \(record["id"]?.text ?? "")", reason))
-            if record["kind"]?.text == Self.kinds[0] { early.append(record) }
+            let errors = (result["errors"]?.list ?? []).compactMap { $0["detail"]?.shown }
+            let reason = errors.isEmpty ? result["detail"]?.shown ?? "no reason" : errors.joined(separator: "; ")
+            refused.append(("\(record["kind"]?.shown ?? "") \(record["id"]?.shown ?? "")", reason))
+            if record["kind"]?.shown == Self.kinds[0] { early.append(record) }
         }
     }
 }

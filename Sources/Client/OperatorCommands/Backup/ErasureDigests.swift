@@ -1,5 +1,6 @@
 import APIClient
 import Foundation
+import JSONDocuments
 
 /// The applications' keyed hashes of erased addresses. They travel in the key file, which is newer than any backup.
 struct ErasureDigests {
@@ -11,7 +12,7 @@ struct ErasureDigests {
 
     private var entries: Set<String> = []
 
-    var records: [JSONValue] { entries.sorted().map { .object([Self.field: .string($0)]) } }
+    var records: [JSONValue] { entries.sorted().map { .object([Self.field: .text($0)]) } }
 
     /// The contents to upload.
     var batches: [String] {
@@ -23,7 +24,7 @@ struct ErasureDigests {
 
     /// Takes a record of the key file, if it is a hash.
     mutating func take(_ record: JSONValue) {
-        if let entry = record[Self.field]?.text { entries.insert(entry) }
+        if let entry = record[Self.field]?.shown { entries.insert(entry) }
     }
 
     /// Adds the hashes that the applications have now.
@@ -38,8 +39,8 @@ struct ErasureDigests {
             }
             guard response.status == 200 else { return ApplyRun.reasons(response).joined(separator: "; ") }
             let page = try JSONValue(json: response.body)
-            entries.formUnion((page["items"]?.items ?? []).compactMap { $0["id"]?.text })
-            query = page["nextCursor"].map { "&cursor=\(ApplyRun.escaped($0.text))" }
+            entries.formUnion((page["items"]?.list ?? []).compactMap { $0["id"]?.shown })
+            query = page["nextCursor"].map { "&cursor=\(ApplyRun.escaped($0.shown))" }
         }
         return nil
     }
@@ -48,7 +49,7 @@ struct ErasureDigests {
         let response = try await client.send("GET", "/api/v1/erasure-participants", repeatedBy: ContinuousClock())
         // The release of format 23 has no participants.
         guard response.status != 404 else { return false }
-        let participants = try JSONValue(json: response.body)["items"]?.items
-        return participants?.contains { $0["id"]?.text == participant } ?? true
+        let participants = try JSONValue(json: response.body)["items"]?.list
+        return participants?.contains { $0["id"]?.shown == participant } ?? true
     }
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import JSONDocuments
 import Primitives
 import Cryptography
 
@@ -42,7 +43,7 @@ struct CertificatesInit: ParsableCommand {
             Console.say("Made an authority for the cluster \(cluster): " + files.joined(separator: ", "))
             Console.say("Next: tandemctl certs issue --dir \(dir) --node NAME")
         case .json:
-            let value = JSONValue.object(["cluster": .string(cluster), "files": .array(files.map { .string($0) })])
+            let value = JSONValue.object(["cluster": .text(cluster), "files": .list(files.map { .text($0) })])
             Console.say(String(decoding: try value.json(), as: UTF8.self))
         }
     }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSONDocuments
 import Primitives
 import Cryptography
 
@@ -25,7 +26,7 @@ struct CertificatesShow: ParsableCommand {
             if output.output == .table { Self.show(file, details) }
         }
         if output.output == .json {
-            Console.say(String(decoding: try JSONValue.array(shown).json(pretty: true), as: UTF8.self))
+            Console.say(String(decoding: try JSONValue.list(shown).json(pretty: true), as: UTF8.self))
         }
     }
 
@@ -50,11 +51,11 @@ struct CertificatesShow: ParsableCommand {
 
     static func json(_ file: String, _ details: CertificateDetails) -> JSONValue {
         .object([
-            "file": .string(file), "subject": .string(details.subject), "issuer": .string(details.issuer),
-            "names": .array(details.alternativeNames.map { .string($0) }),
-            "notBefore": .string(details.notBefore.text), "notAfter": .string(details.notAfter.text),
-            "isAuthority": .bool(details.isAuthority), "fingerprint": .string(details.fingerprint),
-            "isValid": .bool(state(of: details).isValid),
+            "file": .text(file), "subject": .text(details.subject), "issuer": .text(details.issuer),
+            "names": .list(details.alternativeNames.map { .text($0) }),
+            "notBefore": .text(details.notBefore.text), "notAfter": .text(details.notAfter.text),
+            "isAuthority": .flag(details.isAuthority), "fingerprint": .text(details.fingerprint),
+            "isValid": .flag(state(of: details).isValid),
         ])
     }
 }

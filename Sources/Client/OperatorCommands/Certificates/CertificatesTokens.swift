@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import JSONDocuments
 import Primitives
 import Cryptography
 
@@ -55,9 +56,9 @@ struct CertificatesTokens: ParsableCommand {
         switch output.output {
         case .table: Console.say("Wrote \(plan.entries.count) tokens to \(out), valid for \(days) days")
         case .json:
-            let names = JSONValue.array(plan.entries.map { .string($0.name) })
+            let names = JSONValue.list(plan.entries.map { .text($0.name) })
             Console.say(
-                String(decoding: try JSONValue.object(["file": .string(out), "names": names]).json(), as: UTF8.self))
+                String(decoding: try JSONValue.object(["file": .text(out), "names": names]).json(), as: UTF8.self))
         }
     }
 }

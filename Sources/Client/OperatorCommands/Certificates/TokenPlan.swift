@@ -1,4 +1,5 @@
 import Cryptography
+import JSONDocuments
 import Primitives
 
 /// Which tokens a contact centre gets: a name each, and what the token says.
@@ -48,7 +49,7 @@ package struct TokenPlan: Sendable, Equatable {
         for entry in entries {
             let claims = TokenClaims(
                 subject: entry.subject, roles: entry.roles, divisions: entry.divisions, expires: expires)
-            tokens[entry.name] = .string(try key.sign(claims))
+            tokens[entry.name] = .text(try key.sign(claims))
         }
         try PrivateFile.replace(file, with: try JSONValue.object(tokens).json(pretty: true))
     }

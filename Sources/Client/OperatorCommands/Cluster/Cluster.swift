@@ -1,5 +1,6 @@
 import APIClient
 import ArgumentParser
+import JSONDocuments
 
 /// `tandemctl cluster`.
 struct Cluster: AsyncParsableCommand {
@@ -32,7 +33,7 @@ struct Cluster: AsyncParsableCommand {
             if index == 0 {
                 Console.say(Console.coloured(line, .bold))
             } else {
-                Console.say(Console.coloured(line, nodes[index - 1]["state"]?.text == "alive" ? .green : .red))
+                Console.say(Console.coloured(line, nodes[index - 1]["state"]?.shown == "alive" ? .green : .red))
             }
         }
     }
@@ -49,9 +50,9 @@ struct ClusterMembers: AsyncParsableCommand {
 
     func run() async throws {
         let cluster = try await Cluster.read(options)
-        let nodes = cluster["nodes"]?.items ?? []
+        let nodes = cluster["nodes"]?.list ?? []
         if output.output == .json {
-            return Console.say(String(decoding: try JSONValue.array(nodes).json(pretty: true), as: UTF8.self))
+            return Console.say(String(decoding: try JSONValue.list(nodes).json(pretty: true), as: UTF8.self))
         }
         var table = TextTable("NODE", "STATE", "SINCE", "ZONE", "ADDRESS", "LOAD", "VERSION", "INCARNATION")
         for node in nodes { table.add(Self.row(node)) }
@@ -60,7 +61,7 @@ struct ClusterMembers: AsyncParsableCommand {
     }
 
     static func row(_ node: JSONValue) -> [String] {
-        func text(_ name: String) -> String { node[name]?.text ?? "–" }
+        func text(_ name: String) -> String { node[name]?.shown ?? "–" }
         let load = node["load"]?.number.map { "\(Int((min(max($0, 0), 1) * 100).rounded())) %" } ?? "–"
         return [
             text("id"), text("state"), text("since"), text("zone"), text("address"), load, text("version"),

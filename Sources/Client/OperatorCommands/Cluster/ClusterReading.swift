@@ -1,3 +1,5 @@
+package import JSONDocuments
+
 /// What the cluster says of itself at one moment: the answers of the API as they came.
 package struct ClusterReading: Sendable, Equatable {
     /// `GET /cluster`.

@@ -1,4 +1,5 @@
 import APIClient
+import JSONDocuments
 
 /// One request of a command about the cluster or what it does, with what to say when it fails.
 struct ClusterRequest {
@@ -41,8 +42,8 @@ struct ClusterRequest {
         repeat {
             let after = cursor.map { "&cursor=\(ApplyRun.escaped($0))" } ?? ""
             let page = try await send("GET", "\(path)?limit=\(min(500, limit - items.count))\(filters)\(after)")
-            items += page["items"]?.items ?? []
-            cursor = page["nextCursor"]?.text
+            items += page["items"]?.list ?? []
+            cursor = page["nextCursor"]?.shown
         } while cursor != nil && items.count < limit
         return (items, cursor != nil)
     }

@@ -1,3 +1,5 @@
+import JSONDocuments
+
 /// Findings about a node's credentials, wall clock and open files.
 extension Diagnosis {
     private static let wallClockLimitSeconds = 1.0
@@ -28,9 +30,9 @@ extension Diagnosis {
     }
 
     private static func reloads(_ node: JSONValue) -> [Finding] {
-        (node["reloadFailures"]?.items ?? []).map { reason in
+        (node["reloadFailures"]?.list ?? []).map { reason in
             Finding(
-                .warning, name(node), "cannot load \(reason.text)",
+                .warning, name(node), "cannot load \(reason.shown)",
                 advice:
                     "The node uses the last good version, if it has one, and keeps trying. Fix this before a restart.")
         }

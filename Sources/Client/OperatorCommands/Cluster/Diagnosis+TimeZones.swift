@@ -1,4 +1,5 @@
 import Foundation
+import JSONDocuments
 
 /// Findings about the nodes' time zone data.
 extension Diagnosis {
@@ -15,14 +16,14 @@ extension Diagnosis {
     static func timeZoneHint(_ reading: ClusterReading, at now: Date) -> String? {
         // A release counts as old from July of the following year.
         let year = Calendar(identifier: .gregorian).component(.year, from: now.addingTimeInterval(-181 * 86_400))
-        let old = timeZoneReleases(reading.health["items"]?.items ?? []).filter { Int($0.key.prefix(4)) ?? 0 < year }
+        let old = timeZoneReleases(reading.health["items"]?.list ?? []).filter { Int($0.key.prefix(4)) ?? 0 < year }
         return old.isEmpty ? nil : "The time zone data may be out of date: \(describe(old)). \(tzdataAdvice)"
     }
 
     private static func timeZoneReleases(_ nodes: [JSONValue]) -> [String: [String]] {
         var names: [String: [String]] = [:]
         for node in nodes {
-            if let release = node["timeZoneRelease"]?.text { names[release, default: []].append(name(node)) }
+            if let release = node["timeZoneRelease"]?.shown { names[release, default: []].append(name(node)) }
         }
         return names
     }

@@ -1,4 +1,5 @@
 import Foundation
+import JSONDocuments
 
 /// What is wrong with a cluster, by its own words. A function of what was read alone.
 package enum Diagnosis {
@@ -18,11 +19,11 @@ package enum Diagnosis {
 
     /// All findings, the most urgent first; empty when nothing is wrong.
     package static func findings(_ reading: ClusterReading) -> [Finding] {
-        let members = reading.cluster["nodes"]?.items ?? []
-        let nodes = reading.health["items"]?.items ?? []
-        let shards = reading.shards["items"]?.items ?? []
+        let members = reading.cluster["nodes"]?.list ?? []
+        let nodes = reading.health["items"]?.list ?? []
+        let shards = reading.shards["items"]?.list ?? []
         var findings = silent(nodes, members)
-        for node in nodes where node["reachable"] == .bool(true) { findings += state(of: node) }
+        for node in nodes where node["reachable"] == .flag(true) { findings += state(of: node) }
         findings += versions(nodes) + groups(shards) + copies(shards, nodes: nodes.count) + drained(members)
         findings += operations(reading.operations) + keyStore(reading.cluster) + timeZones(nodes)
         return Finding.ordered(findings)
@@ -30,13 +31,13 @@ package enum Diagnosis {
 
     // MARK: nodes
 
-    static func name(_ node: JSONValue) -> String { (node["node"] ?? node["id"])?.text ?? "?" }
+    static func name(_ node: JSONValue) -> String { (node["node"] ?? node["id"])?.shown ?? "?" }
 
     private static func silent(_ nodes: [JSONValue], _ members: [JSONValue]) -> [Finding] {
-        nodes.filter { $0["reachable"] != .bool(true) }.map { node in
+        nodes.filter { $0["reachable"] != .flag(true) }.map { node in
             let member = members.first { $0["id"] == node["node"] }
-            let reason = node["reason"]?.text ?? "no reason is known"
-            let state = member?["state"]?.text ?? "unseen"
+            let reason = node["reason"]?.shown ?? "no reason is known"
+            let state = member?["state"]?.shown ?? "unseen"
             return Finding(
                 .critical, name(node), "cannot be reached (\(reason)); gossip takes it for \(state)",
                 advice: state == "alive"
@@ -51,7 +52,7 @@ package enum Diagnosis {
     }
 
     private static func disk(_ node: JSONValue) -> Finding? {
-        guard node["diskIsFull"] == .bool(true) else { return nil }
+        guard node["diskIsFull"] == .flag(true) else { return nil }
         return Finding(
             .critical, name(node), "its disk is full: its writes wait, and it hands over what it leads",
             advice: "Free space on the disk of its data directory; it goes on by itself.")
@@ -59,7 +60,7 @@ package enum Diagnosis {
 
     private static func clock(_ node: JSONValue) -> Finding? {
         guard let offset = node["clockOffsetMs"]?.number, offset.magnitude > clockLimit else { return nil }
-        let isOff = node["duty"]?.text == "clockIsOff"
+        let isOff = node["duty"]?.shown == "clockIsOff"
         return Finding(
             isOff ? .critical : .warning, name(node),
             "its clock is \(text(offset.magnitude)) ms \(offset > 0 ? "ahead of" : "behind") the median of all"
@@ -70,7 +71,7 @@ package enum Diagnosis {
     }
 
     private static func link(_ node: JSONValue) -> Finding? {
-        guard node["duty"]?.text == "linkIsMissing" else { return nil }
+        guard node["duty"]?.shown == "linkIsMissing" else { return nil }
         return Finding(
             .critical, name(node), "has no link to a node that others reach: it hands over what it leads",
             advice: "Its log names that node. Mend the network between the two; it leads again by itself.")
@@ -101,7 +102,7 @@ package enum Diagnosis {
     private static func versions(_ nodes: [JSONValue]) -> [Finding] {
         var nodesByVersion: [String: [String]] = [:]
         for node in nodes {
-            guard case .string(let version)? = node["version"] else { continue }
+            guard case .text(let version)? = node["version"] else { continue }
             nodesByVersion[version, default: []].append(name(node))
         }
         guard nodesByVersion.count > 1 else { return [] }
@@ -115,7 +116,7 @@ package enum Diagnosis {
     }
 
     private static func drained(_ members: [JSONValue]) -> [Finding] {
-        members.filter { $0["draining"] == .bool(true) }.map { node in
+        members.filter { $0["draining"] == .flag(true) }.map { node in
             let kept = whole(node["replicas"]?.number ?? 0)
             return Finding(
                 .notice, name(node), kept == 0 ? "is drained" : "is being drained and still keeps \(kept) shards",
@@ -152,17 +153,17 @@ package enum Diagnosis {
     }
 
     private static func hasQuorum(_ shard: JSONValue) -> Bool {
-        let replicas = (shard["replicas"]?.items ?? []).filter { $0["role"]?.text != "learner" }
-        return replicas.count { $0["condition"]?.text == "intact" } * 2 > replicas.count
+        let replicas = (shard["replicas"]?.list ?? []).filter { $0["role"]?.shown != "learner" }
+        return replicas.count { $0["condition"]?.shown == "intact" } * 2 > replicas.count
     }
 
     private static func isWhole(_ shard: JSONValue) -> Bool {
-        (shard["replicas"]?.items ?? []).allSatisfy { $0["condition"]?.text == "intact" }
+        (shard["replicas"]?.list ?? []).allSatisfy { $0["condition"]?.shown == "intact" }
     }
 
     private static func copies(_ shards: [JSONValue], nodes: Int) -> [Finding] {
         guard nodes >= wantedCopies else { return [] }
-        let few = shards.filter { ($0["replicas"]?.items ?? []).count < wantedCopies }
+        let few = shards.filter { ($0["replicas"]?.list ?? []).count < wantedCopies }
         let finding = about(
             few, .warning, "fewer than three copies, though there are \(nodes) nodes",
             advice: "The loss of one node stops them. Undrain what is drained, then tandemctl shards rebalance.")
@@ -170,7 +171,7 @@ package enum Diagnosis {
     }
 
     private static func named(_ shards: [JSONValue]) -> String {
-        let numbers = shards.prefix(shardsNamed).map { $0["shard"]?.text ?? "?" }.joined(separator: ", ")
+        let numbers = shards.prefix(shardsNamed).map { $0["shard"]?.shown ?? "?" }.joined(separator: ", ")
         let more = shards.count > shardsNamed ? " and \(shards.count - shardsNamed) more" : ""
         return (shards.count == 1 ? "shard " : "shards ") + numbers + more
     }
@@ -196,13 +197,13 @@ package enum Diagnosis {
             ]
         }
         guard let now = answer["asOf"]?.time else { return [] }
-        return (answer["items"]?.items ?? []).compactMap { operation in
-            guard operation["state"]?.text == "running",
+        return (answer["items"]?.list ?? []).compactMap { operation in
+            guard operation["state"]?.shown == "running",
                 let last = operation["movedAt"]?.time ?? operation["createdAt"]?.time
             else { return nil }
             let idle = now.timeIntervalSince(last)
             guard idle > waitLimit else { return nil }
-            let id = operation["id"]?.text ?? "?"
+            let id = operation["id"]?.shown ?? "?"
             return Finding(
                 .warning, id,
                 "nothing of it has moved for \(whole(idle / 60)) minutes (\(OperationText.line(operation)))",

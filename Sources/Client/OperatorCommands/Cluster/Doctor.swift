@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import JSONDocuments
 
 /// `tandemctl doctor`.
 struct Doctor: AsyncParsableCommand {
@@ -22,7 +23,7 @@ struct Doctor: AsyncParsableCommand {
         switch output.output {
         case .json:
             let list = JSONValue.object([
-                "findings": .array(findings.map(\.json)), "hints": .array(hints.map { .string($0) }),
+                "findings": .list(findings.map(\.json)), "hints": .list(hints.map { .text($0) }),
             ])
             Console.say(String(decoding: try list.json(pretty: true), as: UTF8.self))
         case .table:

@@ -1,3 +1,5 @@
+package import JSONDocuments
+
 /// Something that is not as it should be in a cluster, and what to do about it.
 package struct Finding: Sendable, Equatable {
     /// The most urgent first.
@@ -35,8 +37,8 @@ package struct Finding: Sendable, Equatable {
 
     package var json: JSONValue {
         .object([
-            "severity": .string(severity.rawValue), "subject": .string(subject), "finding": .string(text),
-            "advice": .string(advice),
+            "severity": .text(severity.rawValue), "subject": .text(subject), "finding": .text(text),
+            "advice": .text(advice),
         ])
     }
 }

@@ -1,3 +1,4 @@
+package import JSONDocuments
 import Primitives
 
 /// The response of `GET /cluster/version-floor`, and what an operator should do about it.
@@ -13,8 +14,8 @@ package struct FloorStatus: Sendable {
         }
         self.json = json
         self.floor = try floor(json["floor"])
-        nodes = try (json["nodes"]?.items ?? []).map { node throws(CommandFailure) in
-            (node["id"]?.text ?? "?", try floor(node["oldest"]), try floor(node["newest"]))
+        nodes = try (json["nodes"]?.list ?? []).map { node throws(CommandFailure) in
+            (node["id"]?.shown ?? "?", try floor(node["oldest"]), try floor(node["newest"]))
         }
     }
 

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSONDocuments
 
 /// `tandemctl join-token`.
 struct JoinTokens: AsyncParsableCommand {
@@ -32,16 +33,16 @@ struct JoinTokenCreate: AsyncParsableCommand {
     }
 
     func run() async throws {
-        var body: [String: JSONValue] = ["expiresInSeconds": .number(Double(minutes * 60))]
-        if let node { body["node"] = .string(node) }
+        var body: [String: JSONValue] = ["expiresInSeconds": .whole(minutes * 60)]
+        if let node { body["node"] = .text(node) }
         let answer = try await ClusterRequest(options: options, failure: "No token was made")
             .send("POST", "/join-tokens", .object(body))
         if output.output == .json {
             return Console.say(String(decoding: try answer.json(pretty: true), as: UTF8.self))
         }
-        Console.say(answer["token"]?.text ?? "")
+        Console.say(answer["token"]?.shown ?? "")
         Console.complain(
-            "Token \(answer["id"]?.text ?? "–") holds until \(answer["expiresAt"]?.text ?? "–")"
+            "Token \(answer["id"]?.shown ?? "–") holds until \(answer["expiresAt"]?.shown ?? "–")"
                 + (node.map { ", for node \($0)" } ?? "")
                 + ". Put it into the new node's join.tokenFile and start that node.")
     }
@@ -60,13 +61,13 @@ struct JoinTokenList: AsyncParsableCommand {
         if output.output == .json {
             return Console.say(String(decoding: try answer.json(pretty: true), as: UTF8.self))
         }
-        let items = answer["items"]?.items ?? []
+        let items = answer["items"]?.list ?? []
         guard !items.isEmpty else {
             return Console.say("No join token holds. tandemctl join-token create makes one.")
         }
         var table = TextTable("TOKEN", "NODE", "HOLDS UNTIL")
         for item in items {
-            table.add([item["id"]?.text ?? "–", item["node"]?.text ?? "any", item["expiresAt"]?.text ?? "–"])
+            table.add([item["id"]?.shown ?? "–", item["node"]?.shown ?? "any", item["expiresAt"]?.shown ?? "–"])
         }
         for line in table.lines { Console.say(line) }
     }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import JSONDocuments
 
 /// `tandemctl node`.
 struct NodeCommands: AsyncParsableCommand {
@@ -8,7 +9,7 @@ struct NodeCommands: AsyncParsableCommand {
         subcommands: [NodeDrain.self, NodeUndrain.self, NodeRemove.self, NodeReplace.self])
 
     /// The body that asks for the plan alone.
-    static let planOnly = JSONValue.object(["dryRun": .bool(true)])
+    static let planOnly = JSONValue.object(["dryRun": .flag(true)])
     static let noMoves = "Nothing would move; the node would take nothing new until it is undrained."
 
     static func check(_ name: String) throws {

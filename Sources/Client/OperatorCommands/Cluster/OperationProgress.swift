@@ -1,4 +1,5 @@
 import Foundation
+package import JSONDocuments
 
 /// An operation in words.
 package enum OperationText {
@@ -19,9 +20,9 @@ package enum OperationText {
 
     /// What became of it, and what to do next.
     package static func end(_ operation: JSONValue) -> String {
-        let id = operation["id"]?.text ?? "?"
+        let id = operation["id"]?.shown ?? "?"
         func count(_ name: String) -> Int { Int(operation[name]?.number ?? 0) }
-        var text = "\(id) (\(operation["kind"]?.text ?? "?")) is \(operation["state"]?.text ?? "?"): "
+        var text = "\(id) (\(operation["kind"]?.shown ?? "?")) is \(operation["state"]?.shown ?? "?"): "
         text += count("moves") == 0 ? "nothing had to move." : "\(count("done")) of \(count("moves")) moves done"
         if count("moves") > 0 {
             if count("cancelled") > 0 { text += ", \(count("cancelled")) cancelled" }
@@ -54,7 +55,7 @@ struct OperationProgress {
         var looks = 0
         while true {
             let operation = try await request.send("GET", "/operations/\(id)")
-            let isOver = operation["state"]?.text != "running" && (operation["running"]?.number ?? 0) == 0
+            let isOver = operation["state"]?.shown != "running" && (operation["running"]?.number ?? 0) == 0
             let elapsed = (ContinuousClock.now - began) / .seconds(1)
             let line = OperationText.line(operation, elapsed: elapsed)
             if isTerminal {

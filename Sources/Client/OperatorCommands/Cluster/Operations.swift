@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+package import JSONDocuments
 
 /// `tandemctl operations`.
 struct Operations: AsyncParsableCommand {
@@ -15,9 +16,9 @@ struct WaitOptions: ParsableArguments {
 
     /// Says what has begun, and waits for its end if that is wished.
     func follow(_ operation: JSONValue, _ output: OutputOptions, _ options: ServerOptions) async throws {
-        let id = operation["id"]?.text ?? "?"
+        let id = operation["id"]?.shown ?? "?"
         var last = operation
-        if operation["state"]?.text == "running" {
+        if operation["state"]?.shown == "running" {
             if output.output == .table, !wait {
                 return Console.say(
                     "\(id) has begun: \(OperationText.line(operation)). See tandemctl operations show \(id); "
@@ -30,7 +31,7 @@ struct WaitOptions: ParsableArguments {
         } else {
             Console.say(OperationText.end(last))
         }
-        let isUnfinished = (last["overtaken"]?.number ?? 0) > 0 || last["state"]?.text == "cancelled"
+        let isUnfinished = (last["overtaken"]?.number ?? 0) > 0 || last["state"]?.shown == "cancelled"
         if wait, isUnfinished { throw ExitCode(ExitStatus.failed.rawValue) }
     }
 }
@@ -45,15 +46,15 @@ struct OperationsList: AsyncParsableCommand {
     func run() async throws {
         let answer = try await ClusterRequest(options: options, failure: "The operations could not be read")
             .send("GET", "/operations")
-        let items = answer["items"]?.items ?? []
+        let items = answer["items"]?.list ?? []
         if output.output == .json {
-            return Console.say(String(decoding: try JSONValue.array(items).json(pretty: true), as: UTF8.self))
+            return Console.say(String(decoding: try JSONValue.list(items).json(pretty: true), as: UTF8.self))
         }
         var table = TextTable("OPERATION", "KIND", "NODE", "STATE", "MOVES", "DONE", "RUNNING", "CREATED", "ENDED")
         for item in items {
             table.add(
                 ["id", "kind", "node", "state", "moves", "done", "running", "createdAt", "endedAt"].map {
-                    item[$0]?.text ?? "–"
+                    item[$0]?.shown ?? "–"
                 })
         }
         for (index, line) in table.lines.enumerated() { Console.say(index == 0 ? Console.coloured(line, .bold) : line) }
@@ -80,7 +81,7 @@ struct OperationsShow: AsyncParsableCommand {
         }
         Console.say(OperationText.line(operation))
         var table = TextTable("SHARD", "FROM", "TO", "STATE", "STARTED", "LEARNING", "EXCHANGING", "ENDED")
-        for step in operation["steps"]?.items ?? [] { table.add(StepText.row(step)) }
+        for step in operation["steps"]?.list ?? [] { table.add(StepText.row(step)) }
         for (index, line) in table.lines.enumerated() { Console.say(index == 0 ? Console.coloured(line, .bold) : line) }
     }
 }
@@ -117,7 +118,7 @@ private func checkOperation(_ id: String) throws {
 package enum StepText {
     package static func row(_ step: JSONValue) -> [String] {
         func nodes(_ name: String) -> String {
-            (step[name]?.items ?? []).map(\.text).joined(separator: " ")
+            (step[name]?.list ?? []).map(\.shown).joined(separator: " ")
         }
         /// Seconds since the step began.
         func since(_ name: String) -> String {
@@ -125,9 +126,9 @@ package enum StepText {
             return String(format: "+%.2f s", time.timeIntervalSince(started))
         }
         return [
-            step["shard"]?.text ?? "?", nodes("from"), nodes("to"), step["state"]?.text ?? "–",
-            step["startedAt"]?.text ?? "–", since("learningAt"), since("exchangingAt"),
-            step["startedAt"] == nil ? step["endedAt"]?.text ?? "–" : since("endedAt"),
+            step["shard"]?.shown ?? "?", nodes("from"), nodes("to"), step["state"]?.shown ?? "–",
+            step["startedAt"]?.shown ?? "–", since("learningAt"), since("exchangingAt"),
+            step["startedAt"] == nil ? step["endedAt"]?.shown ?? "–" : since("endedAt"),
         ]
     }
 }

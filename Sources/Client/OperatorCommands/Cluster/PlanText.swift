@@ -1,8 +1,10 @@
+package import JSONDocuments
+
 /// The moves that a command would make, in words.
 package enum PlanText {
     /// A table of the moves and their count, followed by `advice`; only `idle` where there are none.
     package static func lines(_ plan: JSONValue, idle: String, advice: String = "") -> [String] {
-        let steps = plan["steps"]?.items ?? []
+        let steps = plan["steps"]?.list ?? []
         guard !steps.isEmpty else { return [idle] }
         var table = TextTable("SHARD", "FROM", "TO")
         for step in steps { table.add(StepText.row(step)) }

@@ -1,15 +1,17 @@
+package import JSONDocuments
+
 /// Who leads the registry of the cluster and its key store, in words.
 package enum RegistryText {
     /// - Parameter cluster: the answer to `GET /cluster`.
     package static func line(_ cluster: JSONValue) -> String {
-        guard case .string(let leader)? = cluster["registryLeader"] else {
+        guard case .text(let leader)? = cluster["registryLeader"] else {
             return "Nobody is known to lead the registry: no shard is moved and no node joins until somebody does."
         }
         return TextTable.printable("The registry is led by \(leader).")
     }
 
     static func keyStore(_ cluster: JSONValue) -> String {
-        guard case .string(let leader)? = cluster["keyStoreLeader"] else {
+        guard case .text(let leader)? = cluster["keyStoreLeader"] else {
             return
                 "Nobody is known to lead the key store: what is sealed in journeys is neither written nor read until somebody does."
         }

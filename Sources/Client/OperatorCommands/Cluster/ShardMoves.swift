@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSONDocuments
 
 /// `tandemctl shards move`.
 struct ShardsMove: AsyncParsableCommand {
@@ -15,7 +16,7 @@ struct ShardsMove: AsyncParsableCommand {
 
     func run() async throws {
         let operation = try await ClusterRequest(options: options, failure: "Shard \(shard) does not move")
-            .send("POST", "/shards/\(shard)/move", .object(["from": .string(from), "to": .string(to)]))
+            .send("POST", "/shards/\(shard)/move", .object(["from": .text(from), "to": .text(to)]))
         try await wait.follow(operation, output, options)
     }
 }
@@ -39,9 +40,9 @@ struct ShardsRebalance: AsyncParsableCommand {
     }
 
     func run() async throws {
-        var body: [String: JSONValue] = dryRun ? ["dryRun": .bool(true)] : [:]
-        if let maxMoves { body["maxMoves"] = .number(Double(maxMoves)) }
-        if let concurrent { body["maxConcurrentMoves"] = .number(Double(concurrent)) }
+        var body: [String: JSONValue] = dryRun ? ["dryRun": .flag(true)] : [:]
+        if let maxMoves { body["maxMoves"] = .whole(maxMoves) }
+        if let concurrent { body["maxConcurrentMoves"] = .whole(concurrent) }
         let answer = try await ClusterRequest(options: options, failure: "The shards stay where they are")
             .send("POST", "/rebalance", .object(body))
         guard dryRun else { return try await wait.follow(answer, output, options) }

@@ -1,5 +1,6 @@
 import APIClient
 import ArgumentParser
+package import JSONDocuments
 
 /// `tandemctl shards`.
 struct Shards: AsyncParsableCommand {
@@ -30,11 +31,11 @@ struct Shards: AsyncParsableCommand {
 package enum ShardText {
     /// Replicas beside the leader: name, and what they lack.
     package static func followers(_ shard: JSONValue) -> String {
-        let replicas = (shard["replicas"]?.items ?? []).filter { $0["node"]?.text != shard["leader"]?.text }
+        let replicas = (shard["replicas"]?.list ?? []).filter { $0["node"]?.shown != shard["leader"]?.shown }
         return replicas.map { replica in
-            var text = replica["node"]?.text ?? "?"
-            if let lag = replica["lag"]?.number, lag > 0 { text += " (lacks \(replica["lag"]?.text ?? ""))" }
-            switch replica["condition"]?.text {
+            var text = replica["node"]?.shown ?? "?"
+            if let lag = replica["lag"]?.number, lag > 0 { text += " (lacks \(replica["lag"]?.shown ?? ""))" }
+            switch replica["condition"]?.shown {
             case "intact": break
             case "unknown": text += " (does not answer)"
             case let other?: text += " (\(other))"
@@ -68,14 +69,14 @@ struct ShardsList: AsyncParsableCommand {
         if output.output == .json {
             return Console.say(String(decoding: try shards.json(pretty: true), as: UTF8.self))
         }
-        let items = shards["items"]?.items ?? []
+        let items = shards["items"]?.list ?? []
         var table = TextTable("SHARD", "LEADER", "TERM", "COMMITTED", "FOLLOWERS", "MOVING TO")
         for shard in items {
-            let leading = (shard["replicas"]?.items ?? []).first { $0["node"]?.text == shard["leader"]?.text }
+            let leading = (shard["replicas"]?.list ?? []).first { $0["node"]?.shown == shard["leader"]?.shown }
             table.add([
-                shard["shard"]?.text ?? "?", shard["leader"]?.text ?? "none", shard["term"]?.text ?? "–",
-                leading?["committed"]?.text ?? "–", ShardText.followers(shard),
-                (shard["movingTo"]?.items ?? []).map(\.text).joined(separator: " "),
+                shard["shard"]?.shown ?? "?", shard["leader"]?.shown ?? "none", shard["term"]?.shown ?? "–",
+                leading?["committed"]?.shown ?? "–", ShardText.followers(shard),
+                (shard["movingTo"]?.list ?? []).map(\.shown).joined(separator: " "),
             ])
         }
         for (index, line) in table.lines.enumerated() { Console.say(index == 0 ? Console.coloured(line, .bold) : line) }
@@ -98,18 +99,18 @@ struct ShardsShow: AsyncParsableCommand {
 
     func run() async throws {
         let shards = try await Shards.read(options)
-        guard let found = shards["items"]?.items?.first(where: { $0["shard"]?.number == Double(shard) }) else {
-            let count = shards["items"]?.items?.count ?? 0
+        guard let found = shards["items"]?.list?.first(where: { $0["shard"]?.number == Double(shard) }) else {
+            let count = shards["items"]?.list?.count ?? 0
             throw CommandFailure(.failed, "There is no shard \(shard): they are 0 to \(count - 1).")
         }
         if output.output == .json {
             return Console.say(String(decoding: try found.json(pretty: true), as: UTF8.self))
         }
         var table = TextTable("NODE", "ROLE", "CONDITION", "COMMITTED", "APPLIED", "LAST", "LACKS", "SNAPSHOT")
-        for replica in found["replicas"]?.items ?? [] {
+        for replica in found["replicas"]?.list ?? [] {
             table.add(
                 ["node", "role", "condition", "committed", "applied", "last", "lag", "snapshot"].map {
-                    replica[$0]?.text ?? "–"
+                    replica[$0]?.shown ?? "–"
                 })
         }
         for (index, line) in table.lines.enumerated() { Console.say(index == 0 ? Console.coloured(line, .bold) : line) }
@@ -133,7 +134,7 @@ struct ShardsTransfer: AsyncParsableCommand {
     func run() async throws {
         let doing = "Shard \(shard) was not handed over"
         let client = try options.client()
-        let body = try JSONValue.object(["to": .string(to)]).json()
+        let body = try JSONValue.object(["to": .text(to)]).json()
         let response: APIResponse
         do {
             response = try await client.send("POST", "/api/v1/cluster/shards/\(shard)/transfer-leader", body: body)

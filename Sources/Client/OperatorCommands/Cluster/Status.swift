@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSONDocuments
 
 /// `tandemctl status`.
 struct Status: AsyncParsableCommand {
@@ -19,7 +20,7 @@ struct Status: AsyncParsableCommand {
 
     private func show(_ cluster: JSONValue) {
         var table = TextTable("NODE", "STATE", "SHARDS LED", "KEPT", "LINKED", "VERSION", "UPTIME")
-        let nodes = cluster["nodes"]?.items ?? []
+        let nodes = cluster["nodes"]?.list ?? []
         for node in nodes { table.add(Self.row(node)) }
         Cluster.show(table, of: nodes)
         if nodes.isEmpty { Console.say("The answer names no nodes. See all of it with --output json.") }
@@ -38,8 +39,9 @@ struct Status: AsyncParsableCommand {
     static func row(_ node: JSONValue) -> [String] {
         let uptime = node["uptimeSeconds"]?.number.map { duration($0) } ?? "–"
         return [
-            node["id"]?.text ?? "–", node["state"]?.text ?? "–", node["shardsLed"]?.text ?? "–",
-            node["replicas"]?.text ?? "–", node["linked"]?.text == "true" ? "yes" : "no", node["version"]?.text ?? "–",
+            node["id"]?.shown ?? "–", node["state"]?.shown ?? "–", node["shardsLed"]?.shown ?? "–",
+            node["replicas"]?.shown ?? "–", node["linked"]?.shown == "true" ? "yes" : "no",
+            node["version"]?.shown ?? "–",
             uptime,
         ]
     }

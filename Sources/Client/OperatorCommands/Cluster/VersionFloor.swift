@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSONDocuments
 
 /// `tandemctl version-floor`.
 struct VersionFloor: AsyncParsableCommand {
@@ -48,7 +49,7 @@ struct VersionFloorRaise: AsyncParsableCommand {
         let text = FloorStatus.text(UInt32(floor))
         try confirm.confirm("Releases that do not support version floor \(text) can never run in this cluster again.")
         _ = try await ClusterRequest(options: options, failure: "The version floor was not raised")
-            .send("POST", "/version-floor", .object(["floor": .number(Double(floor))]))
+            .send("POST", "/version-floor", .object(["floor": .whole(floor)]))
         Console.say("The version floor is now \(text).")
     }
 }

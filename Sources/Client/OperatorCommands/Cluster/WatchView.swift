@@ -1,3 +1,5 @@
+package import JSONDocuments
+
 /// The cluster on one screen: its nodes, who leads how much, what is being moved, and how the queues stand.
 package enum WatchView {
     /// Operations shown.
@@ -9,12 +11,12 @@ package enum WatchView {
     ///   - operations: nil when the registry of the cluster did not answer.
     ///   - figures: of the queues in the last 24 hours; nil when they could not be read.
     package static func lines(cluster: JSONValue, operations: JSONValue?, figures: JSONValue?) -> [String] {
-        let nodes = cluster["nodes"]?.items ?? []
+        let nodes = cluster["nodes"]?.list ?? []
         let shards = Diagnosis.whole(cluster["shards"]?.number ?? 0)
         let led = Diagnosis.whole(nodes.compactMap { $0["shardsLed"]?.number }.reduce(0, +))
         let title =
-            "\(cluster["cluster"]?.text ?? "?"): \(nodes.count) nodes, \(shards) shards, map "
-            + "\(cluster["mapEpoch"]?.text ?? "–"), answered by \(cluster["answeredBy"]?.text ?? "?")"
+            "\(cluster["cluster"]?.shown ?? "?"): \(nodes.count) nodes, \(shards) shards, map "
+            + "\(cluster["mapEpoch"]?.shown ?? "–"), answered by \(cluster["answeredBy"]?.shown ?? "?")"
         var lines = [TextTable.printable(title)]
         if led < shards { lines.append("\(shards - led) shards have no leader") }
         lines.append("")
@@ -27,14 +29,14 @@ package enum WatchView {
 
     private static func queues(_ figures: JSONValue?) -> [String] {
         guard let figures else { return ["No figures of the queues are known."] }
-        let items = figures["items"]?.items ?? []
+        let items = figures["items"]?.list ?? []
         guard !items.isEmpty else { return ["There is no queue."] }
         func waiting(_ item: JSONValue) -> Double { item["waiting"]?.number ?? 0 }
         let first = items.enumerated().sorted { (waiting($1.element), $0.offset) < (waiting($0.element), $1.offset) }
         var table = TextTable(
             "QUEUE", "WAITING", "OFFERED", "ANSWERED", "ABANDONED", "SPEED OF ANSWER", "SERVICE LEVEL")
         for item in first.prefix(queuesShown).map(\.element) {
-            let counts = ["queue", "waiting", "offered", "answered", "abandoned"].map { item[$0]?.text ?? "–" }
+            let counts = ["queue", "waiting", "offered", "answered", "abandoned"].map { item[$0]?.shown ?? "–" }
             let speed = item["averageSpeedOfAnswerSeconds"]?.number.map { "\(Int($0.rounded())) s" } ?? "–"
             let level = item["serviceLevel"]?.number.map { "\(Int(($0 * 100).rounded())) %" } ?? "–"
             table.add(counts + [speed, level])
@@ -44,11 +46,11 @@ package enum WatchView {
     }
 
     private static func row(_ node: JSONValue, of shards: Int) -> [String] {
-        func text(_ name: String) -> String { node[name]?.text ?? "–" }
-        let state = text("state") + (node["draining"] == .bool(true) ? ", draining" : "")
+        func text(_ name: String) -> String { node[name]?.shown ?? "–" }
+        let state = text("state") + (node["draining"] == .flag(true) ? ", draining" : "")
         let load = node["load"]?.number.map { "\(Int((min(max($0, 0), 1) * 100).rounded())) %" } ?? "–"
         return [
-            text("id"), state, node["linked"] == .bool(true) ? "yes" : "no", text("shardsLed"),
+            text("id"), state, node["linked"] == .flag(true) ? "yes" : "no", text("shardsLed"),
             bar(node["shardsLed"]?.number ?? 0, of: shards), text("replicas"), load, text("zone"), text("version"),
         ]
     }
@@ -61,11 +63,11 @@ package enum WatchView {
 
     private static func moves(_ operations: JSONValue?) -> [String] {
         guard let operations else { return ["The registry of the cluster does not answer: no operation is known."] }
-        let items = operations["items"]?.items ?? []
-        let running = items.filter { $0["state"]?.text == "running" || ($0["running"]?.number ?? 0) > 0 }
+        let items = operations["items"]?.list ?? []
+        let running = items.filter { $0["state"]?.shown == "running" || ($0["running"]?.number ?? 0) > 0 }
         guard !running.isEmpty else { return ["Nothing is being moved."] }
         var lines = running.prefix(operationsShown).map { operation in
-            let words = [operation["id"], operation["kind"], operation["node"]].compactMap { $0?.text }
+            let words = [operation["id"], operation["kind"], operation["node"]].compactMap { $0?.shown }
             return TextTable.printable(words.joined(separator: " ") + " " + OperationText.line(operation))
         }
         if running.count > operationsShown { lines.append("and \(running.count - operationsShown) more operations") }

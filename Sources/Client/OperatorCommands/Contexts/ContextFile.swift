@@ -42,7 +42,7 @@ struct ContextFile {
         do { root = try YAMLParser.document(in: bytes, byteLimit: byteLimit) } catch {
             throw CommandFailure([Mistake(file.path, error)])
         }
-        let content: Document = root?.json(as: JSONSchema(schema)) ?? [:]
+        let content: JSONValue = root?.json(as: JSONSchema(schema)) ?? [:]
         try file.validate(content, source: root)
         file.current = content["current"]?.text
         for member in content["contexts"]?.members ?? [] {
@@ -53,13 +53,13 @@ struct ContextFile {
         return file
     }
 
-    var document: Document {
-        let members = contexts.sorted { $0.key < $1.key }.map { name, context -> Document.Member in
-            let servers = Document.list(context.servers.map(Document.text))
-            let (token, authority) = (context.tokenFile.map(Document.text), context.authority.map(Document.text))
+    var document: JSONValue {
+        let members = contexts.sorted { $0.key < $1.key }.map { name, context -> JSONValue.Member in
+            let servers = JSONValue.list(context.servers.map(JSONValue.text))
+            let (token, authority) = (context.tokenFile.map(JSONValue.text), context.authority.map(JSONValue.text))
             return .init(name, .fields(["servers": servers, "tokenFile": token, "authority": authority]))
         }
-        return .fields(["current": current.map(Document.text), "contexts": .object(members)])
+        return .fields(["current": current.map(JSONValue.text), "contexts": .object(members)])
     }
 
     func save() throws {
@@ -86,7 +86,7 @@ struct ContextFile {
 
     private var folder: URL { URL(filePath: path).absoluteURL.deletingLastPathComponent() }
 
-    private func validate(_ content: Document, source: YAMLNode?) throws {
+    private func validate(_ content: JSONValue, source: YAMLNode?) throws {
         let mistakes = Self.schema.problems(of: content).map {
             Mistake(path, source?.line(at: $0.pointer), "\($0.pointer): \($0.detail)")
         }

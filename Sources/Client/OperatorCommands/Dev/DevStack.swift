@@ -1,6 +1,7 @@
 import APIClient
 import ChildProcesses
 import Foundation
+import JSONDocuments
 import NIOPosix
 import Primitives
 

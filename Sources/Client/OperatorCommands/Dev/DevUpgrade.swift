@@ -1,4 +1,5 @@
 import APIClient
+import JSONDocuments
 import Primitives
 
 /// Finishes the upgrade of a development folder that an earlier release created.
@@ -13,7 +14,7 @@ enum DevUpgrade {
         guard try FloorStatus(JSONValue(json: shown.body)).floor < newest else { return }
         Console.say(
             "Raising the version floor to \(FloorStatus.text(newest)); earlier releases cannot use this folder again")
-        let body = try JSONValue.object(["floor": .number(Double(newest))]).json()
+        let body = try JSONValue.object(["floor": .whole(newest)]).json()
         let deadline = ContinuousClock.now + timeout
         while true {
             let response = try await client.send("POST", path, body: body, repeatedBy: ContinuousClock())

@@ -1,5 +1,6 @@
 import APIClient
 import Foundation
+import JSONDocuments
 
 extension SampleLoader {
     private static let historyWeeks = 4
@@ -8,14 +9,14 @@ extension SampleLoader {
     /// Gives the shop a history, a forecast, and a published schedule for this week and the next.
     func createSchedule(of sample: Sample) async throws {
         try await apply(sample.workforce)
-        try await send("PUT", "gamification", ["active": .bool(true)])
+        try await send("PUT", "gamification", ["active": .flag(true)])
         guard
-            try await send("GET", "work-schedules?businessUnit=shop")["items"]?.items?.contains(where: {
+            try await send("GET", "work-schedules?businessUnit=shop")["items"]?.list?.contains(where: {
                 $0["publishedAt"] != nil
             }) != true
         else { return }
         let format = Date.ISO8601FormatStyle().year().month().day()
-        let today = try format.parse(await send("GET", "business-units/shop/overview")["today"]?.text ?? "")
+        let today = try format.parse(await send("GET", "business-units/shop/overview")["today"]?.shown ?? "")
         // 1970-01-01 was a Thursday.
         let sinceMonday = (Int(today.timeIntervalSince1970) / 86_400 + 3) % 7
         func date(_ days: Int) -> String { format.format(today + 86_400 * Double(days - sinceMonday)) }
@@ -25,8 +26,8 @@ extension SampleLoader {
                 volumes, from: Sample.volumesFile, to: "business-units/shop/history", key: "volumes-\(week)")
         }
         var fields: [String: JSONValue] = [
-            "businessUnit": .string("shop"), "start": .string(date(0)), "weeks": .number(2),
-            "description": .string("Sample"),
+            "businessUnit": .text("shop"), "start": .text(date(0)), "weeks": .number(2),
+            "description": .text("Sample"),
         ]
         fields["forecast"] = try await send("POST", "forecasts", fields)["id"]
         fields["solve"] = .object(["replays": .number(0)])
@@ -41,7 +42,7 @@ extension SampleLoader {
         }
         guard schedule["step"] == nil, schedule["error"] == nil else {
             return Console.say(
-                "The sample has no published schedule. \(schedule["error"]?.text ?? "It is still being generated.")")
+                "The sample has no published schedule. \(schedule["error"]?.shown ?? "It is still being generated.")")
         }
         try await send("POST", path + "/publish", ["revision": schedule["revision"] ?? .null])
     }

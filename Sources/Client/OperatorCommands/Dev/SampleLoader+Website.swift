@@ -1,5 +1,6 @@
 import APIClient
 import Foundation
+import JSONDocuments
 
 extension SampleLoader {
     private static let visitsPerImport = 500
@@ -12,21 +13,21 @@ extension SampleLoader {
                 let steps = group.steps + (number < group.purchases ? ["purchase"] : [])
                 let start = now.addingTimeInterval(-Double(number + 1) * 3_600)
                 return JSONValue.object([
-                    "id": .string("sample-\(row)-\(number)"), "startedAt": .string(start.formatted(.iso8601)),
-                    "origin": .object(group.source.map { ["utmSource": .string($0)] } ?? [:]),
-                    "events": .array(steps.map(Self.event)),
+                    "id": .text("sample-\(row)-\(number)"), "startedAt": .text(start.formatted(.iso8601)),
+                    "origin": .object(group.source.map { ["utmSource": .text($0)] } ?? [:]),
+                    "events": .list(steps.map(Self.event)),
                 ])
             }
         }
         for first in stride(from: 0, to: visits.count, by: Self.visitsPerImport) {
             let batch = Array(visits[first...].prefix(Self.visitsPerImport))
-            try await send("POST", "tracking-sites/demo/visit-imports", ["visits": .array(batch)])
+            try await send("POST", "tracking-sites/demo/visit-imports", ["visits": .list(batch)])
         }
         try await send("POST", "site-outcomes/shop-purchase/model")
     }
 
     private static func event(_ step: String) -> JSONValue {
-        guard step.hasPrefix("/") else { return .object(["type": .string(step)]) }
-        return .object(["type": .string("pageView"), "attributes": .object(["path": .string(step)])])
+        guard step.hasPrefix("/") else { return .object(["type": .text(step)]) }
+        return .object(["type": .text("pageView"), "attributes": .object(["path": .text(step)])])
     }
 }

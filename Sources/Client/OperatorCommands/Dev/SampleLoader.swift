@@ -1,5 +1,6 @@
 import APIClient
 import Foundation
+import JSONDocuments
 
 /// Loads the sample through the public API. Every step can be repeated after an interruption.
 struct SampleLoader: Sendable {
@@ -13,22 +14,22 @@ struct SampleLoader: Sendable {
     func createCustomers(_ customers: [Sample.Customer], now: Date) async throws {
         for customer in customers {
             let found = try await send("GET", "customers?email=" + ApplyRun.escaped(customer.email))
-            guard found["items"]?.items?.isEmpty == true else { continue }
+            guard found["items"]?.list?.isEmpty == true else { continue }
             let created = try await send(
                 "POST", "customers",
                 [
-                    "name": .string(customer.name), "segment": .string(customer.segment),
-                    "emails": .array([.string(customer.email)]),
-                    "phones": .array(customer.phone.map { [.string($0)] } ?? []),
-                    "attributes": .object(customer.attributes.mapValues { .string($0) }),
+                    "name": .text(customer.name), "segment": .text(customer.segment),
+                    "emails": .list([.text(customer.email)]),
+                    "phones": .list(customer.phone.map { [.text($0)] } ?? []),
+                    "attributes": .object(customer.attributes.mapValues { .text($0) }),
                 ])
             for event in customer.journey {
                 let time = now.addingTimeInterval(-event.hoursAgo * 3_600)
                 try await send(
-                    "POST", "customers/\(ApplyRun.escaped(created["id"]?.text ?? ""))/journey",
+                    "POST", "customers/\(ApplyRun.escaped(created["id"]?.shown ?? ""))/journey",
                     [
-                        "type": .string(event.type), "time": .string(time.formatted(.iso8601)),
-                        "attributes": .object(event.attributes.mapValues { .string($0) }),
+                        "type": .text(event.type), "time": .text(time.formatted(.iso8601)),
+                        "attributes": .object(event.attributes.mapValues { .text($0) }),
                     ])
             }
         }
@@ -77,10 +78,10 @@ struct SampleLoader: Sendable {
     func createUsers(_ users: [Sample.User]) async throws -> JSONValue {
         var logins: [String: JSONValue] = [:]
         for user in users {
-            let login: [String: JSONValue] = ["username": .string(user.id), "password": .string(Self.randomPassword())]
+            let login: [String: JSONValue] = ["username": .text(user.id), "password": .text(Self.randomPassword())]
             let profile: [String: JSONValue] = [
-                "name": .string(user.name), "roles": .array(user.roles.map { .string($0) }),
-                "divisions": .array(user.divisions.map { .string($0) }),
+                "name": .text(user.name), "roles": .list(user.roles.map { .text($0) }),
+                "divisions": .list(user.divisions.map { .text($0) }),
             ]
             try await send("PUT", "users/" + ApplyRun.escaped(user.id), login.merging(profile) { first, _ in first })
             logins[user.id] = .object(login)

@@ -38,10 +38,11 @@ struct ConfigurationClient: Sendable {
     }
 
     /// Returns all documents of a kind that the caller may see, or only the one with this id.
-    func documents(of kind: KindDescriptor, id: String? = nil, in catalogue: KindCatalogue) async throws -> [Document] {
+    func documents(of kind: KindDescriptor, id: String? = nil, in catalogue: KindCatalogue) async throws -> [JSONValue]
+    {
         if let id, !id.isIdentifier { return [] }
         let first = "documents?kind=\(ApplyRun.escaped(kind.id))&limit=500" + (id.map { "&id=\($0)" } ?? "")
-        var (path, items) = (first, [Document]())
+        var (path, items) = (first, [JSONValue]())
         for _ in 0..<Self.pageLimit {
             let page = try Self.body(of: try await send(path, toApplications: catalogue.belongsToApplications(kind.id)))
             items += page["items"]?.list ?? []
@@ -96,7 +97,7 @@ struct ConfigurationClient: Sendable {
         }
     }
 
-    private static func body(of response: APIResponse) throws -> Document {
+    private static func body(of response: APIResponse) throws -> JSONValue {
         if response.status == 200, let body = try? JSONParser.parse(response.body, valueLimit: response.body.count) {
             return body
         }

@@ -2,9 +2,6 @@ import ArgumentParser
 import JSONDocuments
 import YAMLDocuments
 
-/// A JSON value that keeps the order of its fields, as configuration files need.
-typealias Document = JSONDocuments.JSONValue
-
 /// The output formats of the configuration commands.
 enum DocumentFormat: String, ExpressibleByArgument, CaseIterable {
     case table, yaml, json, name
@@ -12,13 +9,13 @@ enum DocumentFormat: String, ExpressibleByArgument, CaseIterable {
     static var help: ArgumentHelp { ArgumentHelp("The output format.", valueName: "format") }
 
     /// Writes JSON in that format, and YAML in the others.
-    func write(_ document: Document) throws {
+    func write(_ document: JSONValue) throws {
         guard self == .json else { return Console.say(YAMLWriter.text(of: document)) }
         Console.say(String(decoding: try JSONValue(json: document.encoded).json(pretty: true), as: UTF8.self))
     }
 }
 
-extension Document {
+extension JSONValue {
     /// A text as it is, and anything else as JSON.
     var display: String { text ?? String(decoding: encoded, as: UTF8.self) }
 }

@@ -7,12 +7,12 @@ struct DocumentList {
     private static let cellWidth = 48
 
     let kind: KindDescriptor
-    var documents: [Document]
+    var documents: [JSONValue]
 
     var ids: [String] { documents.compactMap { $0["id"]?.text } }
 
     /// The value under the kind's key in a configuration file.
-    var fileValue: Document {
+    var fileValue: JSONValue {
         if kind.isSingleton { return documents.first?.setting("id", to: nil) ?? [:] }
         guard kind.id == CentreFile.members else { return .list(documents) }
         return .list(documents.map { .fields(["queue": $0["id"], "agents": $0["items"]]) })
@@ -32,7 +32,7 @@ struct DocumentList {
     }
 
     /// A list of objects is shown by the first field of each, which names it.
-    private static func cell(_ value: Document?) -> String? {
+    private static func cell(_ value: JSONValue?) -> String? {
         guard let value, value.members == nil, value.list?.isEmpty != true else { return nil }
         let parts = (value.list ?? [value]).map { ($0.members?.first?.value ?? $0).display }
         let text = parts.joined(separator: ",").split(whereSeparator: \.isNewline).joined(separator: " ")

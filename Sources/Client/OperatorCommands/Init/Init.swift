@@ -1,6 +1,7 @@
 import ArgumentParser
 import Cryptography
 import Foundation
+import JSONDocuments
 import Primitives
 
 /// `tandemctl init`.
@@ -85,9 +86,9 @@ struct Init: ParsableCommand {
         switch output.output {
         case .table: Console.say(summary(plan, in: folder))
         case .json:
-            let folders: [JSONValue] = plan.machines.map { .string("\(folder)/machines/\($0.node)") }
+            let folders: [JSONValue] = plan.machines.map { .text("\(folder)/machines/\($0.node)") }
             let result: [String: JSONValue] = [
-                "url": .string(plan.url), "contexts": .string("\(folder)/contexts.yaml"), "machines": .array(folders),
+                "url": .text(plan.url), "contexts": .text("\(folder)/contexts.yaml"), "machines": .list(folders),
             ]
             Console.say(String(decoding: try JSONValue.object(result).json(), as: UTF8.self))
         }

@@ -1,3 +1,4 @@
+package import JSONDocuments
 internal import NodeLog
 
 /// The files in which a node keeps what entities have put aside.
@@ -34,7 +35,7 @@ package struct ArchiveListing {
     }
 
     package var json: JSONValue {
-        .array(
+        .list(
             files.map { group, file in
                 let numbers: [(String, Double)] = [
                     ("group", Double(group)), ("firstPart", Double(file.name.displayedParts.lowerBound)),
@@ -42,7 +43,7 @@ package struct ArchiveListing {
                     ("blocks", Double(file.blocks)), ("bytes", Double(file.bytes)),
                 ]
                 var fields = Dictionary(numbers.map { ($0, JSONValue.number($1)) }) { $1 }
-                fields["content"] = .string("\(file.name.series)")
+                fields["content"] = .text("\(file.name.series)")
                 return .object(fields)
             })
     }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSONDocuments
 
 /// `tandemctl log export`.
 struct LogExport: ParsableCommand {

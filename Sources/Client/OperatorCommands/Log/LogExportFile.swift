@@ -1,5 +1,6 @@
 import Foundation
 import Glibc
+package import JSONDocuments
 import NodeLog
 
 /// A new file with the records of a log.
@@ -13,8 +14,8 @@ package struct LogExportFile {
 
         package var json: JSONValue {
             .object([
-                "records": .number(Double(records)), "damaged": .number(Double(damaged)),
-                "bytes": .number(Double(bytes)),
+                "records": .whole(records), "damaged": .whole(damaged),
+                "bytes": .whole(bytes),
             ])
         }
     }

@@ -1,4 +1,5 @@
 import Foundation
+import JSONDocuments
 import NodeLog
 
 /// The records of a log as text, written while they are read: a log may be larger than memory.
@@ -45,8 +46,8 @@ package struct LogListing {
     package func writeJSON(_ directory: LogDirectory, say: (String) -> Void) throws(CommandFailure) {
         let identity = directory.identity
         let head = JSONValue.object([
-            "cluster": .string(identity.cluster), "node": .string(identity.node),
-            "generation": .number(Double(identity.generation)),
+            "cluster": .text(identity.cluster), "node": .text(identity.node),
+            "generation": .whole(identity.generation),
         ])
         say("{\"identity\":\(Self.text(head)),\"records\":[")
         var waiting: String?
@@ -73,21 +74,21 @@ package struct LogListing {
 
     private func json(_ record: LogInspector.Described) -> JSONValue {
         var fields: [String: JSONValue] = [
-            "position": record.position.json, "length": .number(Double(record.length)),
-            "isDamaged": .bool(record.content?.payload == nil),
+            "position": record.position.json, "length": .whole(record.length),
+            "isDamaged": .flag(record.content?.payload == nil),
         ]
         if let content = record.content {
-            fields["type"] = .string(content.type)
-            fields["group"] = .number(Double(content.group))
-            fields["term"] = .number(Double(content.term))
-            fields["index"] = .number(Double(content.index))
-            fields["entries"] = .number(Double(content.count))
-            fields["rawBytes"] = .number(Double(content.rawBytes))
-            fields["storedBytes"] = .number(Double(content.storedBytes))
-            fields["isCompressed"] = .bool(content.isCompressed)
+            fields["type"] = .text(content.type)
+            fields["group"] = .whole(content.group)
+            fields["term"] = .whole(content.term)
+            fields["index"] = .whole(content.index)
+            fields["entries"] = .whole(content.count)
+            fields["rawBytes"] = .whole(content.rawBytes)
+            fields["storedBytes"] = .whole(content.storedBytes)
+            fields["isCompressed"] = .flag(content.isCompressed)
             fields["durable"] = content.durable.json
             if showsPayload, let payload = content.payload {
-                fields["payload"] = .string(Data(payload).base64EncodedString())
+                fields["payload"] = .text(Data(payload).base64EncodedString())
             }
         }
         return .object(fields)

@@ -1,3 +1,4 @@
+package import JSONDocuments
 import NodeLog
 
 /// What is wrong with a data directory, and what its node will do about it.
@@ -113,34 +114,34 @@ package struct LogVerdict {
     package var json: JSONValue {
         let report = recovered.report
         var value: [String: JSONValue] = [
-            "cluster": .string(identity.cluster), "node": .string(identity.node),
-            "generation": .number(Double(identity.generation)), "format": .number(Double(identity.forms)),
-            "isWhole": .bool(isWhole),
-            "records": .number(Double(report.records)), "segments": .number(Double(report.segments)),
-            "groups": .number(Double(recovered.groups.count)), "mayHideGroups": .bool(recovered.mayHideGroups),
-            "omittedFindings": .number(Double(report.omittedFindings)),
+            "cluster": .text(identity.cluster), "node": .text(identity.node),
+            "generation": .whole(identity.generation), "format": .whole(identity.forms),
+            "isWhole": .flag(isWhole),
+            "records": .whole(report.records), "segments": .whole(report.segments),
+            "groups": .whole(recovered.groups.count), "mayHideGroups": .flag(recovered.mayHideGroups),
+            "omittedFindings": .whole(report.omittedFindings),
         ]
-        value["findings"] = .array(
+        value["findings"] = .list(
             report.findings.map { finding in
-                var fields: [String: JSONValue] = ["kind": .string("\(finding.kind)"), "text": .string(finding.text)]
+                var fields: [String: JSONValue] = ["kind": .text("\(finding.kind)"), "text": .text(finding.text)]
                 fields["position"] = finding.position.map(\.json)
-                fields["group"] = finding.group.map { .number(Double($0)) }
+                fields["group"] = finding.group.map { .whole($0) }
                 return .object(fields)
             })
-        value["damagedSnapshots"] = .array(
-            snapshots.map { .object(["group": .number(Double($0.group)), "index": .number(Double($0.index))]) })
-        value["damagedArchives"] = .array(
+        value["damagedSnapshots"] = .list(
+            snapshots.map { .object(["group": .whole($0.group), "index": .whole($0.index)]) })
+        value["damagedArchives"] = .list(
             archives.map {
                 .object([
-                    "group": .number(Double($0.group)), "firstPart": .number(Double($0.parts.lowerBound)),
-                    "parts": .number(Double($0.parts.count)), "content": .string("\($0.series)"),
+                    "group": .whole($0.group), "firstPart": .whole($0.parts.lowerBound),
+                    "parts": .whole($0.parts.count), "content": .text("\($0.series)"),
                 ])
             })
-        value["conditions"] = .array(
+        value["conditions"] = .list(
             groups.map {
                 .object([
-                    "group": .number(Double($0.group)), "condition": .string($0.condition),
-                    "consequence": .string($0.consequence),
+                    "group": .whole($0.group), "condition": .text($0.condition),
+                    "consequence": .text($0.consequence),
                 ])
             })
         return .object(value)
@@ -184,5 +185,5 @@ package struct LogVerdict {
 }
 
 extension LogPosition {
-    var json: JSONValue { .object(["segment": .number(Double(segment)), "byte": .number(Double(offset))]) }
+    var json: JSONValue { .object(["segment": .whole(segment), "byte": .whole(offset)]) }
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSONDocuments
 
 /// `tandemctl log verify`.
 struct LogVerify: ParsableCommand {

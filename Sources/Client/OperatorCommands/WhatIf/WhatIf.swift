@@ -55,10 +55,10 @@ struct WhatIf: ParsableCommand {
                 changes += try Self.changes(Array(list.utf8), in: "--change '\(text)'")
             }
             let texts: [String: String?] = ["date": date, "timeZone": timeZone, "division": division, "name": name]
-            var body = texts.compactMapValues { $0.map(JSONValue.string) }
-            (body["seeds"], body["changes"]) = (.number(Double(seeds)), .array(changes))
+            var body = texts.compactMapValues { $0.map(JSONValue.text) }
+            (body["seeds"], body["changes"]) = (.whole(seeds), .list(changes))
             let run = try await request(options, "The what-if was not started").send("POST", "", .object(body))
-            try await report.show(run["id"]?.text ?? "", request(options, "The what-if could not be read"))
+            try await report.show(run["id"]?.shown ?? "", request(options, "The what-if could not be read"))
         }
 
         private static func changes(_ bytes: [UInt8], in source: String) throws -> [JSONValue] {
@@ -69,7 +69,7 @@ struct WhatIf: ParsableCommand {
             let schema = JSONSchema(Schema.list(.object(texts + [.optional("rings", .list(ring))])))
             do {
                 let document = try YAMLParser.document(in: bytes, byteLimit: fileLimit)?.json(as: schema)
-                if let document, let items = try JSONValue(json: document.encoded).items { return items }
+                if let document, let items = try JSONValue(json: document.encoded).list { return items }
             } catch {
                 throw CommandFailure(.failed, "\(source): \(error)")
             }
@@ -102,11 +102,11 @@ struct WhatIf: ParsableCommand {
                 return Console.say(String(decoding: try runs.json(pretty: true), as: UTF8.self))
             }
             var table = TextTable("ID", "DAY", "STATE", "BY", "NAME")
-            for run in runs.items ?? [] {
+            for run in runs.list ?? [] {
                 let cells = [
                     run["id"], run["request"]?["date"], run["state"], run["createdBy"], run["request"]?["name"],
                 ]
-                table.add(cells.map { $0?.text ?? "" })
+                table.add(cells.map { $0?.shown ?? "" })
             }
             table.show()
         }

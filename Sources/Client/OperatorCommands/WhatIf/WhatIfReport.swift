@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import JSONDocuments
 
 /// Waits for a what-if and prints its results.
 struct WhatIfReport: ParsableArguments {
@@ -29,19 +30,19 @@ struct WhatIfReport: ParsableArguments {
         let run = try await finished(id, request)
         let results = try await request.send(
             "GET", "/\(id)/results" + (queue.map { "?queue=\(ApplyRun.escaped($0))" } ?? ""))
-        for warning in run["warnings"]?.items ?? [] {
-            Console.complain("warning: \(TextTable.printable(warning.text))")
+        for warning in run["warnings"]?.list ?? [] {
+            Console.complain("warning: \(TextTable.printable(warning.shown))")
         }
         guard output.output == .table else {
             let both = JSONValue.object(["run": run, "results": results])
             return Console.say(String(decoding: try both.json(pretty: true), as: UTF8.self))
         }
-        let zone = TimeZone(identifier: run["request"]?["timeZone"]?.text ?? "") ?? .gmt
+        let zone = TimeZone(identifier: run["request"]?["timeZone"]?.shown ?? "") ?? .gmt
         let clock = Date.ISO8601FormatStyle(timeZone: zone).time(includingFractionalSeconds: false)
         func start(_ row: JSONValue) -> String { String(row["start"]?.time?.formatted(clock).prefix(5) ?? "") }
         table(queue ?? "All queues", "METRIC", Metric.allCases.map { ($0.rawValue, $0, results["total"] ?? .null) })
-        table(metric.rawValue, "QUEUE", (results["queues"]?.items ?? []).map { ($0["queue"]?.text ?? "", metric, $0) })
-        table(metric.rawValue, "HALF-HOUR", (results["intervals"]?.items ?? []).map { (start($0), metric, $0) })
+        table(metric.rawValue, "QUEUE", (results["queues"]?.list ?? []).map { ($0["queue"]?.shown ?? "", metric, $0) })
+        table(metric.rawValue, "HALF-HOUR", (results["intervals"]?.list ?? []).map { (start($0), metric, $0) })
         Console.say("Mean deviation of the unchanged replay from the record, by queue and half-hour:")
         for metric in Metric.allCases {
             if let gap = results["deviation"]?[metric.rawValue] {
@@ -56,11 +57,11 @@ struct WhatIfReport: ParsableArguments {
         while ContinuousClock.now < deadline {
             let run = try await request.send("GET", "/\(id)")
             if let error = run["error"] {
-                throw CommandFailure(.failed, "What-if \(id) failed: \(TextTable.printable(error.text))")
+                throw CommandFailure(.failed, "What-if \(id) failed: \(TextTable.printable(error.shown))")
             }
-            let progress = "\(run["seedsDone"]?.text ?? "") of \(run["request"]?["seeds"]?.text ?? "")"
+            let progress = "\(run["seedsDone"]?.shown ?? "") of \(run["request"]?["seeds"]?.shown ?? "")"
             if progress != shown { Console.complain("What-if \(id): \(progress) seeds replayed") }
-            if run["state"]?.text == "done" { return run }
+            if run["state"]?.shown == "done" { return run }
             shown = progress
             try await Task.sleep(for: Self.pollInterval)
         }

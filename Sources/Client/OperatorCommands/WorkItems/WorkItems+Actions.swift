@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSONDocuments
 
 /// The commands that change work items. Each takes many ids and reports the items that it could not change.
 extension WorkItems {
@@ -16,20 +17,20 @@ extension WorkItems {
             async throws
         {
             var input = values.compactMapValues(\.self)
-            for (name, text) in texts { input[name] = text.map(JSONValue.string) }
-            input["reason"] = reason.map(JSONValue.string)
+            for (name, text) in texts { input[name] = text.map(JSONValue.text) }
+            input["reason"] = reason.map(JSONValue.text)
             var results: [JSONValue] = []
             for start in stride(from: 0, to: ids.count, by: Self.idsPerRequest) {
-                let part = ids[start...].prefix(Self.idsPerRequest).map(JSONValue.string)
+                let part = ids[start...].prefix(Self.idsPerRequest).map(JSONValue.text)
                 let failure =
                     start == 0 ? "No work item was changed" : "The items from \(ids[start]) on were not changed"
-                let body = JSONValue.object(["ids": .array(part), "action": .string(action), "input": .object(input)])
+                let body = JSONValue.object(["ids": .list(part), "action": .text(action), "input": .object(input)])
                 let request = ClusterRequest(options: options, failure: failure, root: "workitems")
-                results += try await request.send("POST", "/bulk", body)["items"]?.items ?? []
+                results += try await request.send("POST", "/bulk", body)["items"]?.list ?? []
             }
             let changed = results.compactMap { $0["item"] }
             if output.output == .json {
-                try WorkItems.show(json: .array(results))
+                try WorkItems.show(json: .list(results))
             } else if !changed.isEmpty {
                 WorkItems.show(table: changed)
             }
@@ -38,8 +39,8 @@ extension WorkItems {
         }
 
         private static func describe(_ failure: JSONValue) -> String {
-            func text(_ value: JSONValue, _ name: String) -> String { TextTable.printable(value[name]?.text ?? "") }
-            let errors = failure["errors"]?.items?.map { "\(text($0, "pointer")) \(text($0, "detail"))" }
+            func text(_ value: JSONValue, _ name: String) -> String { TextTable.printable(value[name]?.shown ?? "") }
+            let errors = failure["errors"]?.list?.map { "\(text($0, "pointer")) \(text($0, "detail"))" }
             return "\(text(failure, "id")): \(errors?.joined(separator: "; ") ?? text(failure, "detail"))"
         }
     }
@@ -68,7 +69,7 @@ extension WorkItems {
         func run() async throws {
             try await targets.perform(
                 "change", ["status": data.status, "dueDate": dueDate],
-                ["attributes": data.attributes, "priority": priority.map { .number(Double($0)) }])
+                ["attributes": data.attributes, "priority": priority.map { .whole($0) }])
         }
     }
 
@@ -79,7 +80,7 @@ extension WorkItems {
         @Flag(help: "Connect at once, whatever other work the agent has.") var force = false
         @OptionGroup var targets: Targets
 
-        func run() async throws { try await targets.perform("assign", ["agent": agent], ["force": .bool(force)]) }
+        func run() async throws { try await targets.perform("assign", ["agent": agent], ["force": .flag(force)]) }
     }
 
     struct Move: AsyncParsableCommand {

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSONDocuments
 
 /// `tandemctl workitems`.
 struct WorkItems: AsyncParsableCommand {
@@ -45,9 +46,9 @@ struct WorkItems: AsyncParsableCommand {
                     "includeTerminated": all ? "true" : nil,
                 ], limit: limit)
             if ids {
-                for item in items { Console.say(TextTable.printable(item["id"]?.text ?? "")) }
+                for item in items { Console.say(TextTable.printable(item["id"]?.shown ?? "")) }
             } else if output.output == .json {
-                try WorkItems.show(json: .array(items))
+                try WorkItems.show(json: .list(items))
             } else if items.isEmpty {
                 Console.say("No work items match.")
             } else {
@@ -71,7 +72,7 @@ struct WorkItems: AsyncParsableCommand {
             var item = Self.fields(try await request.send("GET", ""))
             let history = try await request.list("/history", limit: Self.historyLimit).items
             if output.output == .json {
-                item["history"] = .array(history)
+                item["history"] = .list(history)
                 return try WorkItems.show(json: .object(item))
             }
             for (name, value) in Self.fields(item["attributes"]) { item["attributes.\(name)"] = value }
@@ -83,18 +84,18 @@ struct WorkItems: AsyncParsableCommand {
             for entry in history {
                 let columns = ["time", "type", "by"]
                 let rest = Self.pairs(Self.fields(entry), without: columns).map { $0.joined(separator: "=") }
-                events.add(columns.map { (entry[$0] ?? .null).text } + [rest.joined(separator: " ")])
+                events.add(columns.map { (entry[$0] ?? .null).shown } + [rest.joined(separator: " ")])
             }
             events.show()
         }
 
         private static func fields(_ value: JSONValue?) -> [String: JSONValue] {
-            if case .object(let fields) = value { fields } else { [:] }
+            value?.dictionary ?? [:]
         }
 
         private static func pairs(_ fields: [String: JSONValue], without names: [String]) -> [[String]] {
-            let shown = fields.filter { !names.contains($0.key) && $0.value != .array([]) }
-            return shown.sorted { $0.key < $1.key }.map { [$0.key, $0.value.text] }
+            let shown = fields.filter { !names.contains($0.key) && $0.value != .list([]) }
+            return shown.sorted { $0.key < $1.key }.map { [$0.key, $0.value.shown] }
         }
     }
 
@@ -105,7 +106,7 @@ struct WorkItems: AsyncParsableCommand {
     static func show(table items: [JSONValue]) {
         var table = TextTable("ID", "PRIORITY", "DUE", "STATUS", "ROUTING", "ASSIGNEE", "WORKBIN", "QUEUE", "NAME")
         let fields = ["id", "priority", "dueDate", "status", "routingState", "assignee", "workbin", "queue", "name"]
-        for item in items { table.add(fields.map { (item[$0] ?? .null).text }) }
+        for item in items { table.add(fields.map { (item[$0] ?? .null).shown }) }
         table.show()
     }
 }
