@@ -97,7 +97,9 @@ struct RequestTracker {
 
     private func create(_ kind: RequestKind, from body: JSONValue) async throws -> String {
         guard kind == .case else { return try await link.writer.createConversation(document: body).id }
-        guard let id = try await link.writer.createWorkItem(document: body).item.string(at: "id") else {
+        // The key lets the client repeat the request if the node fails meanwhile.
+        let created = try await link.writer.createWorkItem(document: body, key: UUID().uuidString)
+        guard let id = created.item.string(at: "id") else {
             throw Problem.unavailable("The cluster returned a work item without an id.")
         }
         return id

@@ -94,10 +94,11 @@ extension TandemClient {
 
     /// Creates a work item, or returns the one that has its external tag. It sends no idempotency key.
     package func createWorkItem(
-        document: JSONValue, dryRun: Bool = false
+        document: JSONValue, key: String? = nil, dryRun: Bool = false
     ) async throws -> (item: JSONValue, isNew: Bool) {
         let target = Self.target(["workitems"], query: ["dryRun": dryRun ? "true" : nil])
-        let response = try await send("POST", target, body: document.encoded)
+        let response = try await send(
+            "POST", target, body: document.encoded, headers: key.map { [Self.keyHeader($0)] } ?? [])
         let item = try Self.parse(response)
         return (item, dryRun ? item["version"] == 0 : response.status == 201)
     }
