@@ -1,3 +1,5 @@
+public import Foundation
+
 extension TandemClient {
     private struct WaitEstimate: Decodable {
         let ewt: Conversation.EstimatedWait?
@@ -33,9 +35,28 @@ extension TandemClient {
     public func estimatedWait(
         inQueue id: String, mediaType: MediaType, skills: [String] = []
     ) async throws -> Conversation.EstimatedWait? {
-        let skills = skills.isEmpty ? nil : skills.joined(separator: ",")
-        return try await get(
-            ["queues", id, "ewt"], query: ["mediaType": mediaType.rawValue, "skills": skills], as: WaitEstimate.self
+        try await get(
+            ["queues", id, "ewt"], query: ["mediaType": mediaType.rawValue, "skills": Self.list(skills)],
+            as: WaitEstimate.self
         ).ewt
+    }
+
+    /// Returns the start of a queue's waiting list, in order.
+    public func waitingList(ofQueue id: String, limit: Int? = nil) async throws -> ActivityList<WaitingConversation> {
+        try await get(["queues", id, "waiting"], query: ["limit": limit?.description])
+    }
+
+    /// Returns the figures of the half-hours from `from` to `to`.
+    /// - Parameter groupBy: `queue` (the default), `media`, and one of `agent`, `skill`, `wrapUpCode` and `serviceLine`.
+    public func statistics(
+        from: Date? = nil, to: Date? = nil, queue: String? = nil, agent: String? = nil, groupBy: [String] = []
+    ) async throws -> [StatisticsRow] {
+        try await get(
+            ["statistics"],
+            query: [
+                "from": from.map(TandemJSON.text), "to": to.map(TandemJSON.text), "queue": queue, "agent": agent,
+                "groupBy": Self.list(groupBy),
+            ], as: Page<StatisticsRow>.self
+        ).items
     }
 }

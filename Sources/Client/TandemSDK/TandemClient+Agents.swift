@@ -47,4 +47,19 @@ extension TandemClient {
     {
         try await post(["segments", segment, "wrap-up"], WrapUp(code: code, notes: notes), key: key)
     }
+
+    /// Asks for time to wrap up, in a queue whose after-contact work is `agentRequested`.
+    @discardableResult
+    public func requestAfterContactWork(segment: String, key: String? = nil) async throws -> Segment {
+        try await post(["segments", segment, "after-contact-work"], key: key)
+    }
+
+    /// Keeps the session of an agent who has no event stream.
+    public func sendHeartbeat(of agent: String) async throws {
+        try await put(["agents", agent, "heartbeat"], Empty(), as: Empty.self)
+    }
+
+    public func queues(ofAgent id: String) async throws -> [AgentQueue] {
+        try await get(["agents", id, "queues"], as: Page<AgentQueue>.self).items
+    }
 }

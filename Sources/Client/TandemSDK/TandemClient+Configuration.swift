@@ -27,4 +27,32 @@ extension TandemClient {
     public func agents(after cursor: String? = nil, limit: Int = 500) async throws -> Page<AgentSummary> {
         try await configurations(.agents, after: cursor, limit: limit)
     }
+
+    /// Creates a document, or replaces all of it: a field that `document` lacks returns to its default.
+    public func saveConfiguration(_ document: some Encodable, as kind: DocumentKind, _ id: String) async throws {
+        try await put([kind.rawValue, id], document, as: Empty.self)
+    }
+
+    public func deleteConfiguration(_ kind: DocumentKind, _ id: String) async throws {
+        try await delete([kind.rawValue, id], as: Empty.self)
+    }
+
+    public func saveOrganization(_ organization: Organization) async throws {
+        try await put(["organization"], organization, as: Empty.self)
+    }
+
+    public func members(
+        ofQueue id: String, after cursor: String? = nil, limit: Int = 500
+    ) async throws -> Page<QueueMember> {
+        try await get(["queues", id, "members"], query: ["limit": "\(limit)", "cursor": cursor])
+    }
+
+    /// Adds a member to a queue, or replaces its settings.
+    public func saveMember(_ member: QueueMember, ofQueue id: String) async throws {
+        try await put(["queues", id, "members", member.agent], member, as: Empty.self)
+    }
+
+    public func removeMember(_ agent: String, fromQueue id: String) async throws {
+        try await delete(["queues", id, "members", agent], as: Empty.self)
+    }
 }

@@ -127,4 +127,27 @@ extension TandemClient {
     public func reception(ofServiceLine id: String) async throws -> Reception {
         try await post(["service-lines", id, "evaluate"])
     }
+
+    /// Adds a second medium to a conversation.
+    @discardableResult
+    public func addInteraction(
+        _ mediaType: MediaType, toConversation id: String, queue: String? = nil, key: String? = nil
+    ) async throws -> Conversation {
+        let request = ["mediaType": mediaType.rawValue, "queue": queue].compactMapValues(\.self)
+        return try await post(["conversations", id, "interactions"], request, key: key)
+    }
+
+    public func transferTargets(
+        ofConversation id: String, matching text: String? = nil, limit: Int? = nil
+    ) async throws -> TransferTargets {
+        try await get(["conversations", id, "transfer-targets"], query: ["q": text, "limit": limit?.description])
+    }
+
+    public func offerExplanations(ofConversation id: String) async throws -> [OfferExplanation] {
+        try await get(["conversations", id, "explanations"], as: Page<OfferExplanation>.self).items
+    }
+
+    public func waitExplanation(ofConversation id: String) async throws -> WaitExplanation {
+        try await get(["conversations", id, "explanation"])
+    }
 }

@@ -64,4 +64,17 @@ extension TandemClient {
     public func confirmErasure(_ erasure: String, as participant: String) async throws {
         try await post(["erasure-participants", participant, "confirm"], ["erasure": erasure], as: Empty.self)
     }
+
+    public func removeErasureParticipant(_ id: String) async throws {
+        try await delete(["erasure-participants", id], as: Empty.self)
+    }
+
+    @discardableResult
+    public func placeLegalHold(onCustomer id: String, reason: String) async throws -> LegalHold {
+        try await put(["customers", id, "legal-hold"], ["reason": reason])
+    }
+
+    public func releaseLegalHold(onCustomer id: String) async throws {
+        try await delete(["customers", id, "legal-hold"], as: Empty.self)
+    }
 }

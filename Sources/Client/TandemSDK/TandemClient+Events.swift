@@ -91,6 +91,10 @@ extension TandemClient {
         }
     }
 
+    public func streamTicket(for topics: [String]) async throws -> StreamTicket {
+        try await post(["events", "tickets"], ["topics": topics.joined(separator: ",")])
+    }
+
     private func openEvents(_ target: String, after position: String?) async throws -> StreamedResponse {
         let resume = position.map { [("Last-Event-ID", $0)] } ?? []
         let stream = try await stream(target, headers: [("Accept", "text/event-stream")] + resume)

@@ -1,3 +1,5 @@
+public import Foundation
+
 extension TandemClient {
     private struct JourneyLine: Encodable {
         let customer: String
@@ -17,5 +19,26 @@ extension TandemClient {
     ) async throws -> [LineResult] {
         let lines = try events.map { try TandemJSON.encode(JourneyLine(customer: $0.customer, event: $0.event)) }
         return try await post(lines: lines, to: Self.target(["journey-events", "batch"]), key: key)
+    }
+
+    @discardableResult
+    public func addJourneyEvent(
+        _ event: NewJourneyEvent, toCustomer id: String, key: String? = nil
+    ) async throws -> JourneyEvent {
+        try await post(["customers", id, "journey"], event, key: key)
+    }
+
+    /// Returns a page of a customer's journey. No `types` means all.
+    public func journey(
+        ofCustomer id: String, types: [String] = [], from: Date? = nil, to: Date? = nil, after cursor: String? = nil,
+        limit: Int? = nil
+    ) async throws -> Page<JourneyEvent> {
+        try await get(
+            ["customers", id, "journey"],
+            query: [
+                "types": Self.list(types), "from": from.map(TandemJSON.text), "to": to.map(TandemJSON.text),
+                "cursor": cursor,
+                "limit": limit?.description,
+            ])
     }
 }

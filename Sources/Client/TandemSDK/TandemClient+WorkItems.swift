@@ -64,4 +64,10 @@ extension TandemClient {
             }
         return try await post(["workitems", id, name], body, key: key)
     }
+
+    public func history(
+        ofWorkItem id: String, after cursor: String? = nil, limit: Int? = nil
+    ) async throws -> Page<WorkItemHistoryEntry> {
+        try await get(["workitems", id, "history"], query: ["cursor": cursor, "limit": limit?.description])
+    }
 }

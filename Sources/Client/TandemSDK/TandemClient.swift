@@ -110,6 +110,14 @@ public struct TandemClient: Sendable {
             try await send("POST", Self.target(path), body: try TandemJSON.encode(body), headers: headers))
     }
 
+    /// Deletes any resource.
+    @discardableResult
+    public func delete<Output: Decodable>(
+        _ path: [String], query: KeyValuePairs<String, String?> = [:], as type: Output.Type = Output.self
+    ) async throws -> Output {
+        try Self.decode(try await send("DELETE", Self.target(path, query: query)))
+    }
+
     /// Returns what `read` returns, or nil if it is refused with 404.
     public func ifPresent<Value>(
         isolation: isolated (any Actor)? = #isolation, _ read: (TandemClient) async throws -> Value
@@ -135,6 +143,9 @@ public struct TandemClient: Sendable {
         guard response.status == 200 else { throw TandemError(response) }
         return try response.body.split(separator: newline).map { try TandemJSON.decode(from: Array($0)) }
     }
+
+    /// Returns a query value that is separated by commas, or nil for no items.
+    static func list(_ items: [String]) -> String? { items.isEmpty ? nil : items.joined(separator: ",") }
 
     static func keyHeader(_ key: String?) -> (String, String) { ("Idempotency-Key", key ?? UUID().uuidString) }
 

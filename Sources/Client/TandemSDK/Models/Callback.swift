@@ -41,3 +41,15 @@ public struct NewCallback: Encodable, Sendable {
         self.serviceLine = serviceLine
     }
 }
+
+/// A change to a callback that has not started. Fields that are nil stay as they are.
+public struct CallbackChange: Encodable, Sendable {
+    public var number: String?
+    /// RFC 3339, or a local time together with `timeZone`.
+    public var scheduledAt: String?
+    public var timeZone: String?
+    public var queue: String?
+    public var priority: Int?
+
+    public init() {}
+}

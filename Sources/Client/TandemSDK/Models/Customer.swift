@@ -2,12 +2,27 @@ public import Foundation
 
 /// A customer's profile.
 public struct Customer: Decodable, Sendable {
+    /// The customer's answer for one purpose, such as marketing.
+    public struct Consent: Codable, Sendable {
+        public var purpose: String
+        public var granted: Bool
+        /// Nil in a change means now.
+        public var time: Date?
+        public var source: String?
+
+        public init(purpose: String, granted: Bool) {
+            self.purpose = purpose
+            self.granted = granted
+        }
+    }
+
     public let id: String
     public let createdAt: Date
     public let name: String?
     public let segment: String?
     public let attributes: [String: String]?
     public let divisions: [String]?
+    public let consents: [Consent]?
     public let emails: [String]?
     public let phones: [String]?
     public let handles: [String]?
@@ -23,6 +38,8 @@ public struct CustomerFields: Encodable, Sendable {
     public var segment: String?
     public var attributes: [String: String]?
     public var divisions: [String]?
+    /// Purposes that it does not name stay as they are.
+    public var consents: [Customer.Consent]?
     public var emails: [String]?
     public var phones: [String]?
     public var handles: [String]?
