@@ -6,7 +6,8 @@ struct ForecastCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "forecast", abstract: "Forecast each quarter-hour from a history, and print it as CSV.",
         discussion:
-            "Prints start, offered, low and high for the times of day that have contacts. The chosen method goes to standard error."
+            "Prints start, offered, low and high for the times of day that have contacts. "
+            + "The chosen method goes to standard error."
     )
 
     @Option(help: ArgumentHelp("Has the columns start and offered. Days from --from on are ignored.", valueName: "csv"))
@@ -18,7 +19,8 @@ struct ForecastCommand: ParsableCommand {
     @Option(help: "Into which times with an offset are converted.") var timeZone = "UTC"
 
     func run() throws {
-        let (dates, zone) = (([from] + holiday).compactMap { LocalDate($0) }, TimeZone(identifier: timeZone))
+        let dates = ([from] + holiday).compactMap { LocalDate($0) }
+        let zone = TimeZone(identifier: timeZone)
         guard dates.count == 1 + holiday.count else {
             throw ValidationError("--from and --holiday must be dates such as 2027-01-04.")
         }

@@ -31,7 +31,8 @@ struct IntentsCommand: AsyncParsableCommand {
         var model = "all-MiniLM-L6-v2"
 
         func run() async throws {
-            var (examples, tests) = (try Self.read(train), try Self.read(test))
+            var examples = try Self.read(train)
+            var tests = try Self.read(test)
             guard Set(examples.map(\.label)).count <= Self.intentLimit else {
                 throw CommandFailure("\(train) has more than \(Self.intentLimit) categories.")
             }

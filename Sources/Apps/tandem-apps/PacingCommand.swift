@@ -41,7 +41,8 @@ struct PacingCommand: ParsableCommand {
     func run() throws {
         let pacer = Pacer(
             Pacer.Mode(rawValue: mode) ?? .predictive, abandonCap: abandonPercent / 100, minimumAgents: minimumAgents)
-        var (day, random) = (SimulatedDay(), SeededRandom(seed: seed))
+        var day = SimulatedDay()
+        var random = SeededRandom(seed: seed)
         day.agents = agents
         day.answerRate = answerPercent / 100
         day.laterAnswerRate = laterAnswerPercent.map { $0 / 100 }

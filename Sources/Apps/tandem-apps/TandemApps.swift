@@ -57,7 +57,8 @@ struct TandemApps: AsyncParsableCommand {
         commandName: "tandem-apps",
         abstract: "Serve Tandem's web app, widget and API in front of a cluster.",
         discussion:
-            "Runs until SIGTERM or SIGINT; SIGHUP reloads the certificate and key set. Exits with 1 if it cannot start.",
+            "Runs until SIGTERM or SIGINT; SIGHUP reloads the certificate and key set. "
+            + "Exits with 1 if it cannot start.",
         subcommands: [MailCommand.self, IntentsCommand.self, PacingCommand.self, ForecastCommand.self]
     )
 

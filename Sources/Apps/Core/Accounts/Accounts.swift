@@ -53,7 +53,8 @@ package enum Accounts: Feature {
         registry.routes += SessionRoutes(users: users, sessions: sessions, providers: providers).routes
         registry.routes += setup.routes + UserRoutes(users: users).routes
         registry.routes += SignOnRoutes(users: users, sessions: sessions, providers: providers).routes
-        registry.routes += secrets.routes + TokenRoutes(secrets: secrets, tokens: tokens).routes
+        registry.routes += ClientSecretRoutes(secrets: secrets).routes
+        registry.routes += TokenRoutes(secrets: secrets, tokens: tokens).routes
         registry.routes += SCIMRoutes(store: SCIMStore(users: users, mappings: mappings), secrets: secrets).routes
         registry.add(sessions.desktops)
         let embedding = EmbedRoutes(sessions: sessions)

@@ -10,8 +10,10 @@ import Synchronization
 enum Passwords {
     static let schema = Schema.text(12...256)
 
-    private static let (passes, memoryKiB): (UInt32, UInt32) = (2, 19 << 10)
-    private static let (saltSize, hashSize) = (16, 32)
+    private static let passes: UInt32 = 2
+    private static let memoryKiB: UInt32 = 19 << 10
+    private static let saltSize = 16
+    private static let hashSize = 32
     /// Hashes that may be waiting or running; more are refused with 503.
     private static let pendingLimit = 100
     private static let pending = Atomic(0)

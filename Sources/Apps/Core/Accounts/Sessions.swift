@@ -16,8 +16,8 @@ struct SessionCookie: Codable, Sendable {
 
 /// Issues and checks session cookies.
 ///
-/// A session is checked against the database every 30 s, and at once after a change of users or roles. While PostgreSQL is
-/// down, a cookie is honoured for 12 hours after its last check, so that agents keep working.
+/// A session is checked against the database every 30 s, and at once after a change of users or roles. While PostgreSQL
+/// is down, a cookie is honoured for 12 hours after its last check, so that agents keep working.
 final class Sessions: SessionAuthenticator {
     /// The topic of signals that invalidate cached sessions.
     static let topic = "sessions"
@@ -60,12 +60,14 @@ final class Sessions: SessionAuthenticator {
     func begin(
         for user: User, _ call: Call, provider: String? = nil, lifetime: TimeInterval = Sessions.lifetime
     ) async throws -> SessionCookie {
-        let (id, now) = (Signer.randomID(), services.now)
+        let id = Signer.randomID()
+        let now = services.now
         try await services.database.query(
             """
             WITH surplus AS (
                 DELETE FROM sessions WHERE id IN (
-                    SELECT id FROM sessions WHERE user_id = \(user.id) ORDER BY used_at DESC OFFSET \(Self.sessionsPerUser - 1)))
+                    SELECT id FROM sessions WHERE user_id = \(user.id)
+                    ORDER BY used_at DESC OFFSET \(Self.sessionsPerUser - 1)))
             INSERT INTO sessions VALUES (\(id), \(user.id), \(now), \(now), \(provider), \(now + lifetime))
             """)
         let cookie = try await cookie(for: user, session: id, provider: provider)
@@ -136,7 +138,8 @@ final class Sessions: SessionAuthenticator {
     }
 
     func users(with permission: Permission) async throws -> [Principal] {
-        var (found, decided): ([Principal], [[String]: Bool]) = ([], [:])
+        var found: [Principal] = []
+        var decided: [[String]: Bool] = [:]
         let rows = try await services.database.query(
             "SELECT to_json(users) AS json, password_hash FROM user_details users WHERE NOT disabled ORDER BY id")
         for user in try rows.map({ try StoredUser($0).user }) where decided[user.allRights.roles] != false {

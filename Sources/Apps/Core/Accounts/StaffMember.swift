@@ -47,7 +47,8 @@ package struct StaffMember: Sendable {
                 id: user.id, name: user.name, roles: rights.roles,
                 divisions: rights.roles.contains("admin") ? ["*"] : rights.divisions)
             member.email = try row.optional("email") ?? (user.username.contains("@") ? user.username : nil)
-            (member.title, member.department) = (try row.optional("title"), try row.optional("department"))
+            member.title = try row.optional("title")
+            member.department = try row.optional("department")
             members[user.id] = member
         }
         return members

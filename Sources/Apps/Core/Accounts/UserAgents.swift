@@ -37,30 +37,25 @@ struct UserAgents: Sendable {
     /// Creates the user's agent, or gives it the user's name and one of the user's divisions.
     func provide(for user: User) async throws {
         guard !user.grants.isEmpty else { return }
-        let path = "\(TandemClient.basePath)/agents/\(user.id)"
-        let found = try await cluster.send("GET", path)
-        guard [200, 404].contains(found.status) else { throw TandemError(found) }
-        let agent: JSONValue = found.status == 200 ? try JSONParser.parse(found.body) : [:]
-        let (divisions, current) = (user.allRights.divisions, agent["division"]?.text)
+        let found = try await cluster.taggedDocument(.agents, user.id)
+        let agent = found?.document ?? [:]
+        let divisions = user.allRights.divisions
+        let current = agent["division"]?.text
         let stays = divisions == ["*"] || divisions.contains(current ?? "")
         let division = stays ? current : divisions.first ?? current
         guard agent["name"]?.text != user.name || division != current else { return }
         let body = JSONValue.object((agent.members ?? []).filter { Self.settings.contains($0.name) })
             .setting("name", to: .text(user.name)).setting("division", to: division.map(JSONValue.text))
-        let condition: (String, String) = found.header("ETag").map { ("If-Match", $0) } ?? ("If-None-Match", "*")
-        let saved = try await cluster.send("PUT", path, body: body.encoded, headers: [condition])
-        guard saved.status < 300 else { throw TandemError(saved) }
+        try await cluster.saveDocument(body, as: .agents, user.id, replacing: found?.entityTag)
     }
 
     private var cluster: TandemClient { users.services.cluster.client(for: .accounts) }
 
     private func setOffline(_ id: String) async throws {
-        let body: JSONValue = [
-            "presence": "offline", "onQueue": false, "reason": "The user can no longer work as an agent.",
-        ]
-        let response = try await cluster.send(
-            "PUT", "\(TandemClient.basePath)/agents/\(id)/presence", body: body.encoded)
-        guard [200, 404].contains(response.status) else { throw TandemError(response) }
+        _ = try await cluster.ifPresent {
+            try await $0.setPresence(
+                of: id, to: .offline, onQueue: false, reason: "The user can no longer work as an agent.")
+        }
     }
 
     private func isAgent(_ user: User?, in database: some SQLExecutor) async throws -> Bool {

@@ -16,7 +16,10 @@ struct Users: Sendable {
     func find(username: String, in database: (any SQLExecutor)? = nil) async throws -> StoredUser? {
         try await (database ?? services.database)
             .query(
-                "SELECT to_json(users) AS json, password_hash FROM user_details users WHERE lower(username) = lower(\(username.cleaned))"
+                """
+                SELECT to_json(users) AS json, password_hash FROM user_details users
+                WHERE lower(username) = lower(\(username.cleaned))
+                """
             )
             .first.map(StoredUser.init)
     }
@@ -42,7 +45,8 @@ struct Users: Sendable {
                 """
                 SELECT FROM users WHERE NOT disabled
                   AND ('admin' = ANY(roles) OR id IN (SELECT user_id FROM user_grants WHERE 'admin' = ANY(roles)))
-                  AND (password_hash IS NOT NULL OR id IN (SELECT user_id FROM user_identities WHERE issuer = ANY(\(issuers))))
+                  AND (password_hash IS NOT NULL
+                    OR id IN (SELECT user_id FROM user_identities WHERE issuer = ANY(\(issuers))))
                 LIMIT 1
                 """
             ).isEmpty

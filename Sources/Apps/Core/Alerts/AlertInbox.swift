@@ -1,8 +1,11 @@
 import AppCore
 import Database
+import Foundation
 
 /// Raises and resolves alerts. Users see a change when the caller's transaction commits.
 package struct AlertInbox: Sendable {
+    private static let isOpen: SQL = "resolved_at IS NULL AND acknowledged_at IS NULL"
+
     private let services: Services
 
     package init(_ services: Services) { self.services = services }
@@ -72,9 +75,48 @@ package struct AlertInbox: Sendable {
         for alert in alerts where !unresolved.contains(alert.key) { try await raise(alert, in: transaction) }
     }
 
+    /// Returns the alerts whose audience includes the user, newest first.
+    func page(
+        for user: Principal, includesClosed: Bool, before cursor: Int, limit: Int
+    ) async throws -> ItemList<InboxAlert> {
+        try await services.database.query(
+            """
+            SELECT * FROM alerts WHERE \(sql: Self.isVisible(to: user))
+                AND \(sql: includesClosed ? "true" : Self.isOpen) AND id < \(cursor)
+            ORDER BY id DESC LIMIT \(limit + 1)
+            """
+        ).decodePage(limit: limit, cursor: "id", services)
+    }
+
+    /// Acknowledges those of the alerts that are open and visible to the user, and returns their number.
+    func acknowledge(_ ids: [String], by user: Principal) async throws -> Int {
+        try await change(
+            """
+            UPDATE alerts SET acknowledged_at = \(services.now), acknowledged_by = \(user.name)
+            WHERE id::text = ANY(\(ids)) AND \(sql: Self.isOpen) AND \(sql: Self.isVisible(to: user)) RETURNING *
+            """, in: services.database)
+    }
+
+    /// Deletes the alerts that were raised before `time`, and the oldest ones beyond `capacity`.
+    func prune(before time: Date, capacity: Int) async throws {
+        try await change(
+            """
+            DELETE FROM alerts WHERE raised_at < \(time)
+                OR id <= (SELECT id FROM alerts ORDER BY id DESC OFFSET \(capacity) LIMIT 1)
+            RETURNING recipient, permission, division
+            """, in: services.database)
+    }
+
+    private static func isVisible(to user: Principal) -> SQL {
+        """
+        (recipient = \(user.id) OR permission = ANY(\(user.permissions))
+            AND (\(user.seesAllDivisions) OR division = ANY(\(user.divisions))))
+        """
+    }
+
     /// Runs a statement that returns the changed rows, notifies their audiences, and returns the number of rows.
     @discardableResult
-    func change(_ statement: SQL, in transaction: any SQLExecutor) async throws -> Int {
+    private func change(_ statement: SQL, in transaction: any SQLExecutor) async throws -> Int {
         let audiences = try await transaction.query(statement).map {
             TabAudience(
                 user: try $0.optional("recipient"), permission: try $0.optional("permission"),

@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 
 /// The recurring job that raises alerts for failed jobs and deletes old alerts.
@@ -15,20 +14,15 @@ enum AlertSweep {
     static func job(_ services: Services) -> JobKind {
         JobKind(name, .atLeastOnce(attempts: .max)) { _ in
             let inbox = AlertInbox(services)
-            try await inbox.change(
-                """
-                DELETE FROM alerts WHERE raised_at < \(services.now - retention)
-                    OR id <= (SELECT id FROM alerts ORDER BY id DESC OFFSET \(capacity) LIMIT 1)
-                RETURNING recipient, permission, division
-                """, in: services.database)
+            try await inbox.prune(before: services.now - retention, capacity: capacity)
             let failures = try await services.jobs.failures(since: services.now - failureWindow)
             try await inbox.reconcile(failures.map(alert), under: "jobs/", in: services.database)
             return .again(at: services.now + interval)
         }
     }
 
-    /// The key has the hour of the newest failure, so that further failures replace an acknowledged alert at most hourly.
-    /// A job's error may quote a customer, so it is left out.
+    /// The key has the hour of the newest failure, so that further failures replace an acknowledged alert at most
+    /// hourly. A job's error may quote a customer, so it is left out.
     private static func alert(_ failure: JobQueue.Failures) -> Alert {
         let jobs = failure.count == 1 ? "1 job" : "\(failure.count) jobs"
         return Alert(

@@ -10,8 +10,9 @@ extension Alerts: FeedFailureReporter {
             Alert(
                 key: prefix + failure.record, severity: .critical, title: "An event cannot be processed: \(consumer)",
                 detail:
-                    "The event \(failure.name) is set aside and will be retried. Later events of this record wait for it. "
-                    + "The server's log has the cause.", audience: .permission(.receiveSystemAlerts, division: nil))
+                    "The event \(failure.name) is set aside and will be retried. "
+                    + "Later events of this record wait for it. The server's log has the cause.",
+                audience: .permission(.receiveSystemAlerts, division: nil))
         }
         try await AlertInbox(services).reconcile(alerts, under: prefix, in: transaction)
     }
@@ -24,8 +25,8 @@ extension Alerts: FeedFailureReporter {
             Alert(
                 key: key, severity: .critical,
                 title: "\(total == 1 ? "An event was" : "\(total) events were") dropped: \(consumer)",
-                detail:
-                    "The event \(dropped.name) failed for a day and will not be retried. The server's log has the cause.",
+                detail: "The event \(dropped.name) failed for a day and will not be retried. "
+                    + "The server's log has the cause.",
                 audience: .permission(.receiveSystemAlerts, division: nil))
         }
     }

@@ -29,7 +29,8 @@ package struct Attribute: Sendable {
         if let direct = child(path) { return [direct] }
         let path = path.lowercased()
         if let colon = path.lastIndex(of: ":") {
-            let (schema, rest) = (path[..<colon], path[colon...].dropFirst())
+            let schema = path[..<colon]
+            let rest = path[colon...].dropFirst()
             if schema == name.lowercased() { return resolve(rest) }
             return child(schema).flatMap { owner in owner.resolve(rest).map { [owner] + $0 } }
         }
@@ -40,7 +41,8 @@ package struct Attribute: Sendable {
         }
     }
 
-    /// Returns the value with the schema's spelling and order, without unknown and read-only attributes; nil if it is empty.
+    /// Returns the value with the schema's spelling and order, without unknown and read-only attributes; nil if it is
+    /// empty.
     func normalized(_ value: JSONValue) throws -> JSONValue? {
         let values = value.list ?? [value]
         // Entra ID wraps some single values in a list.

@@ -16,7 +16,8 @@ struct PatchOperation {
 
     private func changed(_ parent: JSONValue, at path: ArraySlice<Attribute>) throws -> JSONValue {
         guard let attribute = path.first else { return parent }
-        let (old, rest) = (parent[attribute.name], path.dropFirst())
+        let old = parent[attribute.name]
+        let rest = path.dropFirst()
         let new: JSONValue?
         if attribute.valueLimit != nil {
             let before = old?.list ?? []

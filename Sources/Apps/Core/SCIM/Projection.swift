@@ -18,7 +18,8 @@ package struct Projection: Sendable {
             }
             return names.map(String.init)
         }
-        (included, excluded) = (try names("attributes"), try names("excludedAttributes"))
+        included = try names("attributes")
+        excluded = try names("excludedAttributes")
     }
 
     package var isEmpty: Bool { included.isEmpty && excluded.isEmpty }

@@ -8,6 +8,10 @@ enum DeliveryState: String, Choice {
 
 /// One event on its way to one webhook.
 struct Delivery: APIModel {
+    private struct Envelope: Decodable {
+        let type: String
+    }
+
     static let schemaName = "WebhookDelivery"
     static let rules = [
         "messageId": FieldRule(note: "The header webhook-id, the same in every attempt and redelivery."),
@@ -29,10 +33,10 @@ struct Delivery: APIModel {
     init(_ row: Row) throws {
         id = try row.get("id")
         messageId = try row.get("message_id")
-        type = try row.document("event")["type"]?.text ?? ""
+        type = try row.decode("event", as: Envelope.self).type
         subject = try row.get("subject")
         body = try row.get("event")
-        state = DeliveryState(rawValue: try row.get("state")) ?? .pending
+        state = try row.decode("state")
         queuedAt = try row.get("queued_at")
         attempts = try row.get("attempts")
         lastAttempt = try row.optional("last_attempt", as: String.self).map { _ in try row.json("last_attempt") }

@@ -12,7 +12,8 @@ struct DeliveryJob: Sendable {
     static let name = "webhooks.deliver"
     /// Runs in progress on one instance, apart from all other jobs.
     private static let slots = 64
-    /// A run starts no request after this time, so that it ends within its lease and the next run sees changed settings.
+    /// A run starts no request after this time, so that it ends within its lease and the next run sees changed
+    /// settings.
     private static let runLength = Duration.seconds(5)
 
     let services: Services
@@ -33,13 +34,9 @@ struct DeliveryJob: Sendable {
 
     private func drain(lane: String, _ sender: WebhookSender) async throws -> JobKind.Outcome {
         let end = ContinuousClock.now + Self.runLength
+        let deliveries = DeliveryStore(webhook: sender.id, services: services)
         while ContinuousClock.now < end {
-            let rows = try await services.database.query(
-                """
-                SELECT * FROM webhook_deliveries WHERE webhook = \(sender.id) AND lane = \(lane) AND due_at IS NOT NULL
-                ORDER BY due_at, id LIMIT 1
-                """)
-            guard let delivery = try rows.first.map(Delivery.init), let due = delivery.nextAttemptAt else {
+            guard let delivery = try await deliveries.next(inLane: lane), let due = delivery.nextAttemptAt else {
                 return .done
             }
             guard due <= services.now else { return .again(at: due) }

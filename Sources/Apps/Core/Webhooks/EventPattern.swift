@@ -1,4 +1,5 @@
-/// A filter on event types: `*`, `conversation.*`, `conversation.ended`, or the full `com.tandem.conversation.ended.v1`.
+/// A filter on event types: `*`, `conversation.*`, `conversation.ended`, or the full
+/// `com.tandem.conversation.ended.v1`.
 package struct EventPattern: Sendable {
     private static let namespace = "com.tandem."
 

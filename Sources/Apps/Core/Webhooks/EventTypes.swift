@@ -12,11 +12,8 @@ enum EventTypes {
     /// Returns no types for a node that predates the catalogue.
     static func known(_ services: Services) async throws -> [String] {
         try await cache.value(for: true, now: services.now) {
-            let response = try await services.cluster.client(forChannel: "events")
-                .send("GET", TandemClient.basePath + "/openapi.json")
-            guard response.status == 200 else { throw TandemError(response) }
-            return try JSONParser.parse(response.body, valueLimit: 1_000_000)["x-event-types"]?.members?.map(\.name)
-                ?? []
+            try await services.cluster.client(forChannel: "events").document(.openAPI)
+                .entries(at: "x-event-types").map(\.name)
         }
     }
 

@@ -5,8 +5,8 @@ import JSONDocuments
 
 /// The deliveries of one webhook, locked for the rest of a transaction.
 ///
-/// Of the pending deliveries of one subject, exactly one has a due time; the others wait behind it. A subject always maps
-/// to the same lane, and each lane is sent by one job.
+/// Of the pending deliveries of one subject, exactly one has a due time; the others wait behind it. A subject always
+/// maps to the same lane, and each lane is sent by one job.
 struct Outbox {
     /// The most requests in flight to one receiver.
     private static let laneCount = 4
@@ -79,7 +79,8 @@ struct Outbox {
             """
             UPDATE webhook_deliveries SET state = 'pending', attempts = 0, queued_at = \(services.now) WHERE id IN (
                 SELECT id FROM webhook_deliveries
-                WHERE webhook = \(webhook) AND state <> 'pending' AND coalesce(id = ANY(\(ids)::bigint[]), state = 'dead')
+                WHERE webhook = \(webhook) AND state <> 'pending'
+                  AND coalesce(id = ANY(\(ids)::bigint[]), state = 'dead')
                 ORDER BY id LIMIT \(limit))
             RETURNING subject
             """)
@@ -92,7 +93,8 @@ struct Outbox {
         try await transaction.query(
             """
             UPDATE webhook_deliveries SET due_at = \(services.now) WHERE id IN (
-                SELECT id FROM webhook_deliveries WHERE webhook = \(webhook) AND due_at > \(services.now) LIMIT \(Self.changeLimit))
+                SELECT id FROM webhook_deliveries WHERE webhook = \(webhook) AND due_at > \(services.now)
+                LIMIT \(Self.changeLimit))
             """)
         try await wake(Set(0..<Self.laneCount))
     }
@@ -127,19 +129,22 @@ struct Outbox {
             """
             INSERT INTO webhook_deliveries (webhook, subject, lane, event, queued_at)
             SELECT \(webhook), subject, abs(hashtext(subject) % \(Self.laneCount)), event, \(services.now)
-            FROM unnest(\(subjects)::text[], \(events.map(\.json))::json[]) WITH ORDINALITY AS batch (subject, event, number)
+            FROM unnest(\(subjects)::text[], \(events.map(\.json))::json[])
+                WITH ORDINALITY AS batch (subject, event, number)
             ORDER BY number
             """)
         try await wake(releaseNext(of: subjects))
     }
 
-    /// Makes the oldest pending delivery due for each subject that has no due one. Returns the lanes of those deliveries.
+    /// Makes the oldest pending delivery due for each subject that has no due one. Returns the lanes of those
+    /// deliveries.
     @discardableResult
     private func releaseNext(of subjects: [String]) async throws -> Set<Int> {
         let rows = try await transaction.query(
             """
             UPDATE webhook_deliveries SET due_at = \(services.now) WHERE due_at IS NULL AND id = ANY(ARRAY(
-                SELECT (SELECT id FROM webhook_deliveries WHERE webhook = \(webhook) AND subject = name AND state = 'pending'
+                SELECT (SELECT id FROM webhook_deliveries
+                        WHERE webhook = \(webhook) AND subject = name AND state = 'pending'
                         ORDER BY due_at NULLS LAST, id LIMIT 1)
                 FROM unnest(\(Array(Set(subjects)))::text[]) AS name))
             RETURNING lane

@@ -12,7 +12,8 @@ package struct SignedEndpoint: Sendable {
     private let timeoutSeconds: Int
     private let services: Services
 
-    /// - Parameter secrets: each adds a signature, and nil is one that cannot be decrypted. An empty list sends no signature.
+    /// - Parameter secrets: each adds a signature, and nil is one that cannot be decrypted. An empty list sends no
+    ///   signature.
     package init(url: String, secrets: [String?], timeoutSeconds: Int, _ services: Services) {
         self.url = url
         self.secrets = secrets

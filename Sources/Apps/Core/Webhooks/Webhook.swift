@@ -27,7 +27,8 @@ package struct Webhook: ConfigurationKind {
         "retryHours": FieldRule(
             .integer(0...168), note: "An event that still fails after this time becomes a dead letter.", standard: 72),
         "backlogLimit": FieldRule(
-            .integer(1...100_000), note: "While this many events are pending, new ones are dropped.", standard: 100_000),
+            .integer(1...100_000), note: "While this many events are pending, new ones are dropped.",
+            standard: 100_000),
     ]
     /// The most webhooks. Each costs a few statements for every batch of the feed.
     private static let limit = 100

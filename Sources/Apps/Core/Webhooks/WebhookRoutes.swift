@@ -1,4 +1,3 @@
-import Alerts
 import AppCore
 import Database
 import Foundation
@@ -71,31 +70,16 @@ struct WebhookRoutes: Sendable {
     }
 
     private func list(_ call: Call, state: String?) async throws -> ItemList<Delivery> {
-        let states = state.map { [$0] } ?? DeliveryState.allCases.map(\.rawValue)
-        // One subquery for each state, so that the index by state can supply the order.
-        let rows = try await call.services.database.query(
-            """
-            SELECT page.* FROM unnest(\(states)::text[]) AS wanted, LATERAL (
-                SELECT * FROM webhook_deliveries
-                WHERE webhook = \(call["id"]) AND state = wanted AND id < \(try call.descendingCursor())
-                ORDER BY id DESC LIMIT \(call.limit + 1)) AS page
-            ORDER BY id DESC LIMIT \(call.limit + 1)
-            """)
-        return ItemList(try rows.map(Delivery.init), limit: call.limit, cursor: \.id)
+        try await deliveries(call).page(inState: state, before: call.descendingCursor(), limit: call.limit)
     }
 
-    @Sendable private func discard(_ call: Call, _ sender: WebhookSender) async throws -> NoContent {
-        try await call.services.database.query(
-            "DELETE FROM webhook_deliveries WHERE webhook = \(sender.id) AND state = 'dead'")
-        try await resolveAlert(sender.id, call, in: call.services.database)
+    private func deliveries(_ call: Call) -> DeliveryStore {
+        DeliveryStore(webhook: call["id"], services: call.services)
+    }
+
+    @Sendable private func discard(_ call: Call, _: WebhookSender) async throws -> NoContent {
+        try await deliveries(call).discardDeadLetters()
         return NoContent()
-    }
-
-    /// Resolves the webhook's alert if no dead letter is left.
-    private func resolveAlert(_ id: String, _ call: Call, in transaction: any SQLExecutor) async throws {
-        let left = try await transaction.query(
-            "SELECT FROM webhook_deliveries WHERE webhook = \(id) AND state = 'dead' LIMIT 1")
-        if left.isEmpty { try await AlertInbox(call.services).resolve(Webhook.alertKey(id), in: transaction) }
     }
 
     @Sendable private func redeliver(
@@ -106,7 +90,7 @@ struct WebhookRoutes: Sendable {
                 throw missing(call)
             }
             let queued = try await outbox.redeliver(input.deliveries, backlogLimit: sender.webhook.backlogLimit)
-            try await resolveAlert(sender.id, call, in: transaction)
+            try await deliveries(call).resolveAlert(in: transaction)
             return WebhookRedelivery(queued: queued)
         }
     }

@@ -23,11 +23,7 @@ struct WebhookStatus: APIModel {
                 (SELECT count(*) FROM webhook_deliveries WHERE webhook = webhooks.id AND state = 'dead') AS dead
             FROM webhooks WHERE id = coalesce(\(id), id) ORDER BY id
             """
-        ).map {
-            WebhookStatus(
-                id: try $0.get("id"), pending: try $0.get("pending"), dead: try $0.get("dead"),
-                dropped: try $0.get("dropped"), isGone: try $0.get("is_gone"))
-        }
+        ).decode()
     }
 
     static func metrics(in database: Database) async throws -> [MetricFamily] {

@@ -14,32 +14,6 @@ struct ClientSecrets: Sendable {
         let expiresAt: Date?
     }
 
-    private struct NewClientSecret: APIModel {
-        static let rules = ["expiresInDays": FieldRule(.integer(1...3_650), note: "By default it does not expire.")]
-        let expiresInDays: Int?
-    }
-
-    private struct ClientSecret: APIModel {
-        static let rules = [
-            "hint": FieldRule(note: "The last four characters."),
-            "secret": FieldRule(note: "Only in the response that creates it."),
-        ]
-        let id: String
-        let hint: String
-        let createdAt: Date
-        let expiresAt: Date?
-        let usedAt: Date?
-        var secret: String?
-
-        init(_ row: Row) throws {
-            id = try row.get("id")
-            hint = try row.get("hint")
-            createdAt = try row.get("created_at")
-            expiresAt = try row.optional("expires_at")
-            usedAt = try row.optional("used_at")
-        }
-    }
-
     static let schema = """
         CREATE TABLE client_secrets (
             id text PRIMARY KEY,
@@ -53,24 +27,14 @@ struct ClientSecrets: Sendable {
         CREATE TABLE revoked_tokens (id text PRIMARY KEY, expires_at timestamptz NOT NULL);
         """
     static let prefix = "tandem_cs_"
-    static let lock = "client secrets"
+    private static let lock = "client secrets"
+    /// The columns of a ``ClientSecret``. The secret itself is never stored.
+    private static let columns: SQL = "id, hint, created_at, expires_at, used_at, NULL AS secret"
     private static let secretsPerClient = 5
 
     let services: Services
     let clients: ConfigurationStore<OAuthClient>
     let failures = RateLimiter(100, per: 600, of: "wrong client secrets from this address")
-
-    var routes: [Route] {
-        let (path, access) = ("/oauth-clients/{id}/secrets", Access.permission(.manageUsers))
-        return [
-            Route(.get, path, "List an API client's secrets", access: access) { call, _ in
-                ItemList(try await secrets(of: call["id"], in: services.database))
-            },
-            Route(
-                .post, path, "Create a secret, which is shown once", access: access, statuses: [201], handler: create),
-            Route(.delete, path + "/{secretId}", "Revoke a secret and its tokens", access: access, handler: revoke),
-        ]
-    }
 
     /// - Parameter id: the client that the secret must belong to, if the caller named one.
     func authenticate(_ secret: String, of id: String?, _ call: Call) async throws -> Holder {
@@ -91,31 +55,31 @@ struct ClientSecrets: Sendable {
             id: row.get("client"), client: client, secretID: row.get("id"), expiresAt: row.optional("expires_at"))
     }
 
-    private func secrets(of client: String, in database: some SQLExecutor) async throws -> [ClientSecret] {
+    func all(of client: String, in database: some SQLExecutor) async throws -> [ClientSecret] {
         guard try await clients.document(client, in: database) != nil else {
             throw Problem.notFound("API client '\(client)'")
         }
-        return try await database.query("SELECT * FROM client_secrets WHERE client = \(client) ORDER BY created_at, id")
-            .map { try ClientSecret($0) }
+        return try await database.query(
+            "SELECT \(sql: Self.columns) FROM client_secrets WHERE client = \(client) ORDER BY created_at, id"
+        ).decode()
     }
 
-    @Sendable private func create(
-        _ call: Call, _ author: Principal, _ request: NewClientSecret
-    ) async throws -> ClientSecret {
-        let (client, now) = (call["id"], services.now)
+    /// Returns the new secret, which cannot be read again.
+    func create(for client: String, expiresInDays: Int?, by author: Principal) async throws -> ClientSecret {
+        let now = services.now
         let secret = Self.prefix + Secrets.hex(Secrets.random(32))
-        let expiry: Date? = request.expiresInDays.map { now + TimeInterval($0 * 86_400) }
+        let expiry: Date? = expiresInDays.map { now + TimeInterval($0 * 86_400) }
         return try await services.database.transaction { transaction in
             try await transaction.lock(Self.lock)
-            guard try await secrets(of: client, in: transaction).count < Self.secretsPerClient else {
+            guard try await all(of: client, in: transaction).count < Self.secretsPerClient else {
                 throw Problem.conflict("A client has at most \(Self.secretsPerClient) secrets. Revoke one first.")
             }
             let rows = try await transaction.query(
                 """
                 INSERT INTO client_secrets VALUES (\(Signer.randomID()), \(client), \(Secrets.hex(Digest.of(secret))),
-                    \(String(secret.suffix(4))), \(now), \(expiry)) RETURNING *
+                    \(String(secret.suffix(4))), \(now), \(expiry)) RETURNING \(sql: Self.columns)
                 """)
-            var created = try ClientSecret(rows[0])
+            var created = try rows[0].decode(ClientSecret.self)
             try await AuditLog.record(
                 kind: "client-secrets", id: client, before: nil, after: created.json(), by: author, at: now,
                 in: transaction)
@@ -124,17 +88,21 @@ struct ClientSecrets: Sendable {
         }
     }
 
-    @Sendable private func revoke(_ call: Call, _ author: Principal) async throws -> NoContent {
-        let (client, id) = (call["id"], call["secretId"])
+    func revoke(_ id: String, of client: String, by author: Principal) async throws {
         try await services.database.transaction { transaction in
             let rows = try await transaction.query(
-                "DELETE FROM client_secrets WHERE client = \(client) AND id = \(id) RETURNING *")
+                "DELETE FROM client_secrets WHERE client = \(client) AND id = \(id) RETURNING \(sql: Self.columns)")
             guard let row = rows.first else { throw Problem.notFound("secret '\(id)'") }
             try await AuditLog.record(
-                kind: "client-secrets", id: client, before: ClientSecret(row).json(), after: nil, by: author,
+                kind: "client-secrets", id: client, before: row.decode(ClientSecret.self).json(), after: nil,
+                by: author,
                 at: services.now, in: transaction)
         }
         AccessTokens.invalidate(services)
-        return NoContent()
+    }
+
+    static func deleteAll(of client: String, in transaction: Transaction) async throws {
+        try await transaction.lock(lock)
+        try await transaction.query("DELETE FROM client_secrets WHERE client = \(client)")
     }
 }

@@ -11,7 +11,8 @@ struct OAuthClient: ConfigurationKind {
     static let rules: [String: FieldRule] = [
         "name": FieldRule(.text(1...100)), "roles": Rights.rolesRule(), "divisions": Rights.divisionsRule(),
         "provisioning": FieldRule(
-            title: "SCIM provisioning", note: "May create and remove users and groups. Needs no role.", standard: false),
+            title: "SCIM provisioning", note: "May create and remove users and groups. Needs no role.",
+            standard: false),
         "tokenMinutes": FieldRule(.integer(1...1_440), note: "The lifetime of an access token.", standard: 60),
         "disabled": FieldRule(note: "Suspends the client's secrets and tokens.", standard: false),
     ]
@@ -35,7 +36,6 @@ struct OAuthClient: ConfigurationKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         if let new { return try await ConfigurationStore<Role>(services).requireKnown(new.roles, in: transaction) }
-        try await transaction.lock(ClientSecrets.lock)
-        try await transaction.query("DELETE FROM client_secrets WHERE client = \(id)")
+        try await ClientSecrets.deleteAll(of: id, in: transaction)
     }
 }

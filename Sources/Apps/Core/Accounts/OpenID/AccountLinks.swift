@@ -46,8 +46,10 @@ struct AccountLinks: Sendable {
                         id, replacing: old, username: username, name: name, disabled: false, in: transaction)
                 }
                 try await transaction.query(
-                    "INSERT INTO user_identities VALUES (\(provider.issuer), \(claims.subject), \(id)) ON CONFLICT DO NOTHING"
-                )
+                    """
+                    INSERT INTO user_identities VALUES (\(provider.issuer), \(claims.subject), \(id))
+                    ON CONFLICT DO NOTHING
+                    """)
                 try await users.grant(rights, to: id, from: source, in: transaction)
             }
         }

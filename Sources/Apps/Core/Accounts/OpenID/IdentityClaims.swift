@@ -20,7 +20,8 @@ struct IdentityClaims {
         let party: JSONValue? = payload["azp"] ?? (audiences.count == 1 ? audiences[0] : nil)
         let start: Double = max(payload["iat"]?.number ?? .infinity, payload["nbf"]?.number ?? 0)
         let end: Double = payload["exp"]?.number ?? 0
-        (subject, values) = (payload["sub"]?.text ?? "", payload)
+        subject = payload["sub"]?.text ?? ""
+        values = payload
         try require(payload["iss"]?.text == issuer, "has another issuer than \(issuer)")
         try require(audiences.contains(.text(clientID)) && party?.text == clientID, "is for another client")
         try require(payload["nonce"]?.text == nonce, "has the wrong nonce")

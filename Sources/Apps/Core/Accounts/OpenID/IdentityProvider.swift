@@ -39,7 +39,8 @@ struct IdentityProvider: ConfigurationKind {
         "agentClaim": FieldRule(.text(1...200), note: "Gives a new user its ID, and so the agent with that ID."),
         "linkBy": FieldRule(
             title: "Link existing users by",
-            note: "Choose username only if people cannot change that claim at the provider.", standard: "verifiedEmail"),
+            note: "Choose username only if people cannot change that claim at the provider.",
+            standard: "verifiedEmail"),
         "passwords": FieldRule(note: "The users who may still sign in with a password.", standard: "all"),
         "sessionHours": FieldRule(.integer(1...720), note: "Users sign in again after this time.", standard: 12),
         "createUsers": FieldRule(note: "At the first sign-in, if a mapping gives the person a role.", standard: false),

@@ -28,7 +28,8 @@ struct ProviderConnection: Sendable {
             guard let problem = IdentityProvider.problem(ofURL: url, services) else { return url }
             throw SignOnFailure(.misconfigured, "\(name) in the discovery document \(problem).")
         }
-        (self.issuer, self.services) = (issuer, services)
+        self.issuer = issuer
+        self.services = services
         authorizationEndpoint = try endpoint("authorization_endpoint")
         tokenEndpoint = try endpoint("token_endpoint")
         keysEndpoint = try endpoint("jwks_uri")

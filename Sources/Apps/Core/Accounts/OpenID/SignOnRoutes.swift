@@ -131,7 +131,8 @@ struct SignOnRoutes: Sendable {
         return attempt.returnTo
     }
 
-    /// Makes a route that redirects the browser to the step's result, or to the sign-in page with the reason for a failure.
+    /// Makes a route that redirects the browser to the step's result, or to the sign-in page with the reason for a
+    /// failure.
     private func redirecting(
         _ path: String, _ step: @escaping @Sendable (Call, IdentityProvider, [String: String]) async throws -> String
     ) -> Route {
@@ -165,7 +166,7 @@ struct SignOnRoutes: Sendable {
     }
 
     private func url(_ id: String, _ step: String) -> String {
-        "\(services.settings.baseURL)\(TandemClient.basePath)/sso/\(id)/\(step)"
+        "\(services.settings.apiURL)/sso/\(id)/\(step)"
     }
 
     /// The prefix keeps a neighbouring subdomain from setting the cookie.

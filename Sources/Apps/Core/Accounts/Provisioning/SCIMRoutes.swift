@@ -6,13 +6,6 @@ import SCIM
 
 /// The SCIM 2.0 protocol (RFC 7644), and the list of provisioned groups for administrators.
 struct SCIMRoutes: Sendable {
-    private struct ProvisionedGroup: APIModel {
-        let id: String
-        let name: String
-        let externalId: String?
-        let members: Int
-    }
-
     private static let bodyLimit = 4 << 20
 
     let store: SCIMStore
@@ -33,17 +26,7 @@ struct SCIMRoutes: Sendable {
     }
 
     @Sendable private func groups(_ call: Call, _: Principal) async throws -> ItemList<ProvisionedGroup> {
-        let found: [ProvisionedGroup] = try await call.services.database.query(
-            """
-            SELECT id, group_name, external_id, (SELECT count(*) FROM scim_members WHERE group_id = id) FROM scim_resources
-            WHERE user_id IS NULL AND id > \(call.query["cursor"] ?? "") ORDER BY id LIMIT \(call.limit + 1)
-            """
-        ).map {
-            try ProvisionedGroup(
-                id: $0.get("id"), name: $0.get("group_name"), externalId: $0.optional("external_id"),
-                members: $0.get("count"))
-        }
-        return ItemList(found, limit: call.limit, cursor: \.id)
+        try await store.groups(after: call.query["cursor"] ?? "", limit: call.limit)
     }
 
     @Sendable private func respond(_ call: Call) async throws -> Response {
@@ -75,7 +58,8 @@ struct SCIMRoutes: Sendable {
     }
 
     private func dispatch(_ call: Call, by author: Principal) async throws -> Response {
-        let (endpoint, id) = (call["endpoint"], try FormEncoding.unescape(call["id"][...]))
+        let endpoint = call["endpoint"]
+        let id = try FormEncoding.unescape(call["id"][...])
         let method = call.request.method == .head ? .get : call.request.method
         let query = JSONValue.object(
             try FormEncoding.parse(call.request.uri.query).map { .init($0.key, .text($0.value)) })
@@ -118,7 +102,8 @@ struct SCIMRoutes: Sendable {
     }
 
     private func search(_ parameters: JSONValue, in types: [ResourceType]) async throws -> Response {
-        let (search, projection) = (try Search(parameters, in: types), try Projection(parameters))
+        let search = try Search(parameters, in: types)
+        let projection = try Projection(parameters)
         let (page, total) = try await store.find(search)
         let resources = page.map { projection.applied(to: $0.json, of: $0.type) }
         return Self.response(200, Search.listResponse(resources, total: total, offset: search.offset))

@@ -43,7 +43,8 @@ extension SCIMStore {
         let rows = try await transaction.query(
             """
             SELECT user_id, to_json(granted) AS held, to_json(ARRAY(
-                SELECT ARRAY[group_name, coalesce(external_id, '')] FROM scim_members JOIN scim_resources ON id = group_id
+                SELECT ARRAY[group_name, coalesce(external_id, '')]
+                FROM scim_members JOIN scim_resources ON id = group_id
                 WHERE member_id = granted.user_id)) AS groups
             FROM user_grants granted WHERE source = \(UserGrant.scim) AND (\(ids == nil) OR user_id = ANY(\(ids)))
             """)
@@ -115,12 +116,16 @@ extension SCIMStore {
     private func writeGroup(
         _ id: String, from old: JSONValue?, to new: JSONValue?, by author: Principal, in transaction: Transaction
     ) async throws {
-        let (before, after) = (Self.members(of: old), Self.members(of: new))
-        let (added, removed) = (after.subtracting(before).sorted(), before.subtracting(after).sorted())
+        let before = Self.members(of: old)
+        let after = Self.members(of: new)
+        let added = after.subtracting(before).sorted()
+        let removed = before.subtracting(after).sorted()
         if let new {
             let unknown = try await transaction.query(
-                "SELECT member FROM unnest(\(added)::text[]) member WHERE NOT EXISTS (SELECT FROM scim_resources WHERE user_id = member) LIMIT 1"
-            )
+                """
+                SELECT member FROM unnest(\(added)::text[]) member
+                WHERE NOT EXISTS (SELECT FROM scim_resources WHERE user_id = member) LIMIT 1
+                """)
             if let member = try unknown.first?.get("member", as: String.self) {
                 throw SCIMError(
                     .invalidValue, "The member '\(member)' is not the id of a User. Groups cannot be nested.")
@@ -155,8 +160,8 @@ extension SCIMStore {
         let now = services.now
         try await transaction.query(
             """
-            INSERT INTO scim_resources VALUES (\(id), \(type.rawValue), \(user), \(group), \(document["externalId"]?.text),
-                \(document.encodedText), \(now), \(now))
+            INSERT INTO scim_resources VALUES (\(id), \(type.rawValue), \(user), \(group),
+                \(document["externalId"]?.text), \(document.encodedText), \(now), \(now))
             ON CONFLICT (id) DO UPDATE SET group_name = excluded.group_name, external_id = excluded.external_id,
                 document = excluded.document, modified_at = excluded.modified_at
             """)

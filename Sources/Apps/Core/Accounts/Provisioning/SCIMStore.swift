@@ -9,6 +9,19 @@ import TandemSDK
 struct SCIMStore: Sendable {
     typealias Resource = (type: ResourceType, json: JSONValue)
 
+    /// A row of the view `scim_details`.
+    private struct Details: Decodable {
+        let id: String
+        let document: JSONValue
+        /// A group's members, or a user's groups.
+        let related: JSONValue
+        /// Nil for a group, as is `disabled`.
+        let username: String?
+        let disabled: Bool?
+        let createdAt: Date
+        let modifiedAt: Date
+    }
+
     static let schema = """
         CREATE TABLE scim_resources (
             id text COLLATE "C" PRIMARY KEY,
@@ -44,7 +57,7 @@ struct SCIMStore: Sendable {
     let mappings: ConfigurationStore<GroupMapping>
 
     var services: Services { users.services }
-    var baseURL: String { "\(services.settings.baseURL)\(TandemClient.basePath)/scim/v2" }
+    var baseURL: String { "\(services.settings.apiURL)/scim/v2" }
 
     func read(_ type: ResourceType, _ id: String, in database: some SQLExecutor) async throws -> JSONValue {
         let rows = try await database.query("SELECT * FROM scim_details WHERE id = \(id) AND type = \(type.rawValue)")
@@ -67,7 +80,8 @@ struct SCIMStore: Sendable {
                 """)
             return (try rows.map(resource), try counted[0].get("count"))
         }
-        var (page, total): ([Resource], Int) = ([], 0)
+        var page: [Resource] = []
+        var total: Int = 0
         for type in search.types {
             guard let filter = search.filters[type] else { continue }
             var rows: [Row] = []
@@ -82,9 +96,20 @@ struct SCIMStore: Sendable {
         return (page, total)
     }
 
+    func groups(after cursor: String, limit: Int) async throws -> ItemList<ProvisionedGroup> {
+        try await services.database.query(
+            """
+            SELECT id, group_name AS name, external_id,
+                (SELECT count(*) FROM scim_members WHERE group_id = id) AS members
+            FROM scim_resources WHERE user_id IS NULL AND id > \(cursor) ORDER BY id LIMIT \(limit + 1)
+            """
+        ).decodePage(limit: limit, cursor: "id", services)
+    }
+
     /// Narrows a search by the indexed attributes, which are those that directories look up.
     private func candidates(_ type: ResourceType, equal values: JSONValue, after position: Int) async throws -> [Row] {
-        let (id, external) = (values["id"]?.text, values["externalId"]?.text)
+        let id = values["id"]?.text
+        let external = values["externalId"]?.text
         let username = values["userName"]?.text?.cleaned
         let group = type == .group ? values["displayName"]?.text?.cleaned : nil
         return try await services.database.query(
@@ -98,23 +123,22 @@ struct SCIMStore: Sendable {
     }
 
     private func resource(_ row: Row) throws -> Resource {
-        let id: String = try row.get("id")
-        let username: String? = try row.optional("username")
-        let (type, other): (ResourceType, ResourceType) = username == nil ? (.group, .user) : (.user, .group)
-        var json = try row.document("document").setting("id", to: .text(id))
-        if let username {
-            let isDisabled: Bool = try row.get("disabled")
+        let details = try row.decode(Details.self)
+        let type: ResourceType = details.username == nil ? .group : .user
+        let other: ResourceType = type == .user ? .group : .user
+        var json = details.document.setting("id", to: .text(details.id))
+        if let username = details.username, let isDisabled = details.disabled {
             json = json.setting("userName", to: .text(username))
             if isDisabled || json["active"] != nil { json = json.setting("active", to: .flag(!isDisabled)) }
         }
         let base = baseURL
-        let related: [JSONValue] = (try row.document("related").list ?? []).map {
+        let related: [JSONValue] = (details.related.list ?? []).map {
             $0.setting("$ref", to: .text("\(base)/\(other.endpoint)/\($0["value"]?.text ?? "")"))
         }
         let meta: JSONValue = [
-            "resourceType": .text(type.rawValue), "created": .text(TandemJSON.text(of: try row.get("created_at"))),
-            "lastModified": .text(TandemJSON.text(of: try row.get("modified_at"))),
-            "location": .text("\(base)/\(type.endpoint)/\(id)"),
+            "resourceType": .text(type.rawValue), "created": .text(TandemJSON.text(of: details.createdAt)),
+            "lastModified": .text(TandemJSON.text(of: details.modifiedAt)),
+            "location": .text("\(base)/\(type.endpoint)/\(details.id)"),
         ]
         return (type, json.setting(type == .user ? "groups" : "members", to: .list(related)).setting("meta", to: meta))
     }

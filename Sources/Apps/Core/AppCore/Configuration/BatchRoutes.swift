@@ -56,9 +56,7 @@ struct BatchRoutes: Sendable {
             items = try await kinds[index].export(
                 id: call.query["id"], after: call.query["cursor"] ?? "", limit: call.limit + 1, for: user)
         }
-        let cursor = items.count > call.limit ? items[call.limit - 1]["id"] : nil
-        return Response(
-            200, JSONValue.fields(["items": .list(Array(items.prefix(call.limit))), "nextCursor": cursor]).encoded)
+        return .page(items, limit: call.limit, cursor: { $0.string(at: "id") }, json: \.self)
     }
 
     private func apply(_ call: Call, _ user: Principal) async throws -> Response {
@@ -140,17 +138,15 @@ struct BatchRoutes: Sendable {
             empty.isApplied = !isDryRun
             return empty
         }
-        let response = try await cluster.send(
-            "POST", TandemClient.basePath + "/configuration/apply", body: part.json.encoded)
-        guard response.status == 200 else { throw TandemError(response) }
-        return ApplyReport(json: try JSONParser.parse(response.body, valueLimit: response.body.count))
+        return ApplyReport(json: try await cluster.applyConfiguration(document: part.json))
     }
 
     /// Writes kind by kind, then deletes in the opposite order. Refused entries are tried again, because a later entry
     /// can free a unique name, add an administrator or publish a flow that an earlier one calls.
     private func write(_ batch: ApplyRequest, by user: Principal) async throws -> [EntryResult] {
         typealias Step = (kind: any BatchKind, entry: ApplyRequest.Entry)
-        var (steps, removals) = ([Step](), [Step]())
+        var steps: [Step] = []
+        var removals: [Step] = []
         for (kind, descriptor) in zip(kinds, descriptors) {
             for entry in batch.entries where entry.kind == descriptor.id {
                 if entry.document == nil { removals.append((kind, entry)) } else { steps.append((kind, entry)) }

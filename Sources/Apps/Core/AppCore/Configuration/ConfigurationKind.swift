@@ -1,7 +1,8 @@
 import Database
 import JSONDocuments
 
-/// A kind of configuration document. Storage, validation, routes, OpenAPI, audit and the default form follow from this type.
+/// A kind of configuration document. Storage, validation, routes, OpenAPI, audit and the default form follow from this
+/// type.
 ///
 /// Stored documents must stay readable: give a new field a default, or make it optional.
 package protocol ConfigurationKind: APIModel {
@@ -18,7 +19,8 @@ package protocol ConfigurationKind: APIModel {
     static func problems(ofID id: String) -> [FieldProblem]
     /// Checks references to other things when the document is saved.
     func problems(checkedWith services: Services) async throws -> [FieldProblem]
-    /// Updates the feature's own tables in the transaction that saves or deletes a document. Throwing refuses the change.
+    /// Updates the feature's own tables in the transaction that saves or deletes a document. Throwing refuses the
+    /// change.
     static func didChange(
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws

@@ -11,21 +11,19 @@ extension ConfigurationStore: BatchKind {
 
     package func export(id: String?, after cursor: String, limit: Int, for user: Principal) async throws -> [JSONValue]
     {
-        try await visibleRows(id: id, after: cursor, limit: limit, for: user).map {
-            view(try stored($0), id: try $0.get("id"))
-        }
+        try await visibleDocuments(id: id, after: cursor, limit: limit, for: user).map { view(stored($0), id: $0.id) }
     }
 
     package func apply(_ entry: ApplyRequest.Entry, replacing: Bool, by user: Principal) async throws -> EntryResult {
         try await services.database.transaction { transaction in
             try await transaction.lock(Self.topic)
             let row = try await current(entry.id, user, in: transaction)
-            let conflicts = entry.conflicts(with: try row.map(stored))
+            let conflicts = entry.conflicts(with: row.map(stored))
             guard conflicts.isEmpty else { throw Problem.invalid(conflicts) }
-            let before = try row.map(withSecrets)
+            let before = row.map(withSecrets)
             var new: Validated?
             if let patch = entry.document {
-                let body = Kind.merge(patch, into: replacing ? nil : try row.map(stored), schema: schema)
+                let body = Kind.merge(patch, into: replacing ? nil : row.map(stored), schema: schema)
                 new = try await validated(body, id: entry.id, by: user)
             }
             // A secret that the entry leaves out keeps its value.
@@ -46,10 +44,9 @@ extension ConfigurationStore: BatchKind {
             WHERE kind = \(Kind.info.path) AND string_to_array(search_text, chr(10)) && \(ids)::text[] ORDER BY id
             """)
         var found: [(target: String, source: String)] = []
-        for row in rows {
-            let id: String = try row.get("id")
-            for target in names.intersection(FormSchema.references(in: try stored(row), form: form)) {
-                found.append((target, "the \(Kind.info.singular) \(id)"))
+        for row in try rows.decode(StoredDocument.self) {
+            for target in names.intersection(FormSchema.references(in: stored(row), form: form)) {
+                found.append((target, "the \(Kind.info.singular) \(row.id)"))
             }
         }
         return found

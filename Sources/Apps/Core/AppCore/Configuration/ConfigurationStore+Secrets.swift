@@ -1,8 +1,8 @@
-import Database
 import JSONDocuments
 import TandemSDK
 
-/// Write-only fields. They are stored encrypted in a column of their own, so responses, search and audit never see them.
+/// Write-only fields. They are stored encrypted in a column of their own, so responses, search and audit never see
+/// them.
 extension ConfigurationStore {
     static var secretFields: [String] { Kind.rules.filter(\.value.isSecret).keys.sorted() }
 
@@ -17,9 +17,9 @@ extension ConfigurationStore {
 
     /// Returns the new value of the column `secrets`. A secret that the document leaves out keeps its value, unless
     /// its destination has changed.
-    func sealedSecrets(of document: JSONValue, id: String, replacing old: Row?) throws -> JSONValue {
+    func sealedSecrets(of document: JSONValue, id: String, replacing old: StoredDocument?) throws -> JSONValue {
         let destination = try TandemJSON.decode(Kind.self, from: document.encoded).secretDestination
-        let kept = try old.map(decoded)?.secretDestination == destination ? old?.document("secrets") : nil
+        let kept = try old.map(decoded)?.secretDestination == destination ? old?.secrets : nil
         return Self.secretFields.reduce(kept ?? [:]) { secrets, field in
             guard let secret = document[field]?.text else { return secrets }
             return secrets.setting(field, to: .text(services.secrets.seal(secret, for: owner(id, field))))
@@ -27,10 +27,9 @@ extension ConfigurationStore {
     }
 
     /// Returns a row's document with its secrets. One that was sealed under another key is left out.
-    func withSecrets(_ row: Row) throws -> JSONValue {
-        let (id, secrets) = (try row.get("id", as: String.self), try row.document("secrets"))
-        return Self.secretFields.reduce(try stored(row)) { document, field in
-            let secret = secrets[field]?.text.flatMap { services.openOrReport($0, for: owner(id, field)) }
+    func withSecrets(_ row: StoredDocument) -> JSONValue {
+        Self.secretFields.reduce(stored(row)) { document, field in
+            let secret = row.secrets[field]?.text.flatMap { services.openOrReport($0, for: owner(row.id, field)) }
             return document.setting(field, to: secret.map { .text($0) })
         }
     }

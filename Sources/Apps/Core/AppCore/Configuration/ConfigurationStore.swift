@@ -48,30 +48,66 @@ package struct ConfigurationStore<Kind: ConfigurationKind>: Sendable {
 
     /// Reads a document without the cache.
     package func document(_ id: String, in database: some SQLExecutor) async throws -> Kind? {
-        try await database.query("SELECT * FROM configuration WHERE kind = \(Kind.info.path) AND id = \(id)").first.map(
-            decoded)
+        try await storedDocument(id, in: database).map(decoded)
     }
 
     /// Reads all documents without the cache, ordered by id. Only for kinds that limit their number.
     package func documents(in database: some SQLExecutor) async throws -> [(id: String, document: Kind)] {
         try await database.query("SELECT * FROM configuration WHERE kind = \(Kind.info.path) ORDER BY id")
-            .map { (try $0.get("id"), try decoded($0)) }
+            .decode(StoredDocument.self).map { ($0.id, try decoded($0)) }
     }
 
-    /// Reads the documents whose field is one of some texts, or is a list with one of them, without the cache and ordered by id.
+    /// Reads the documents whose field is one of some texts, or is a list with one of them, without the cache and
+    /// ordered by id.
     package func documents(
         where field: String, in texts: [String], _ database: some SQLExecutor
     ) async throws -> [(id: String, document: Kind)] {
         try await database.query(
-            "SELECT * FROM configuration WHERE kind = \(Kind.info.path) AND (document->\(field)::text)::jsonb ?| \(texts)::text[] ORDER BY id"
+            """
+            SELECT * FROM configuration
+            WHERE kind = \(Kind.info.path) AND (document->\(field)::text)::jsonb ?| \(texts)::text[] ORDER BY id
+            """
         )
-        .map { (try $0.get("id"), try decoded($0)) }
+        .decode(StoredDocument.self).map { ($0.id, try decoded($0)) }
     }
 
-    func decoded(_ row: Row) throws -> Kind { try TandemJSON.decode(from: withSecrets(row).encoded) }
+    /// Returns the documents that the user may see and that contain all the words, ordered by id.
+    func visibleDocuments(
+        id: String? = nil, containing words: [String] = [], after cursor: String, limit: Int, for user: Principal
+    ) async throws -> [StoredDocument] {
+        try await services.database.query(
+            """
+            SELECT id, version, division, document, secrets FROM configuration
+            WHERE kind = \(Kind.info.path) AND id > \(cursor) AND search_text ILIKE ALL(\(words.map(SQL.containing)))
+              AND ((division IS NULL AND \(Kind.info.isShared)) OR \(user.seesAllDivisions)
+                OR division = ANY(\(user.divisions)))
+              AND (\(id)::text IS NULL OR id = \(id))
+            ORDER BY id LIMIT \(limit)
+            """
+        ).decode()
+    }
+
+    /// Returns nil if there is no such document, and throws 404 if it belongs to a division that the user may not see.
+    func current(_ id: String, _ user: Principal, in database: some SQLExecutor) async throws -> StoredDocument? {
+        let row = try await storedDocument(id, in: database)
+        guard let row, !user.seesAllDivisions else { return row }
+        guard row.division.map(user.divisions.contains) ?? Kind.info.isShared else { throw missing(id) }
+        return row
+    }
+
+    func missing(_ id: String) -> Problem { .notFound("\(Kind.info.singular) '\(id)'") }
+
+    func view(_ document: JSONValue, id: String) -> JSONValue {
+        .object([.init("id", .text(id))] + (document.members ?? []))
+    }
+
+    func decoded(_ row: StoredDocument) throws -> Kind { try TandemJSON.decode(from: withSecrets(row).encoded) }
 
     /// Returns a row's document with the defaults of fields that were added after it was saved.
-    func stored(_ row: Row) throws -> JSONValue {
-        schema.fillingDefaults(try row.document("document"))
+    func stored(_ row: StoredDocument) -> JSONValue { schema.fillingDefaults(row.document) }
+
+    private func storedDocument(_ id: String, in database: some SQLExecutor) async throws -> StoredDocument? {
+        try await database.query("SELECT * FROM configuration WHERE kind = \(Kind.info.path) AND id = \(id)")
+            .first?.decode(StoredDocument.self)
     }
 }

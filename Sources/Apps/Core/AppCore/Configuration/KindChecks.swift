@@ -31,7 +31,9 @@ package struct KindChecks {
         let cluster = services.cluster.client(forChannel: "configuration")
         var document = cluster.plannedChanges.first { $0.name == "\(kind)/\(id)" }?.document
         do {
-            if document == nil { document = try await cluster.json("\(kind)/\(id)") }
+            if document == nil {
+                document = try await cluster.document(.configuration(DocumentKind(rawValue: kind), id))
+            }
         } catch let error as TandemError where error.status == 404 {
             return expect(false, pointer, "names none of the \(kind.replacing("-", with: " "))")
         }

@@ -1,7 +1,8 @@
 import HTTPServing
 import Hummingbird
 
-/// `If-Match` and `If-None-Match`. Both compare weakly, because a proxy that compresses responses makes their tags weak.
+/// `If-Match` and `If-None-Match`. Both compare weakly, because a proxy that compresses responses makes their tags
+/// weak.
 extension Call {
     /// Applies the conditions to a change.
     /// - Parameter tag: the resource's current entity tag; nil if it does not exist.

@@ -89,7 +89,8 @@ struct Dispatcher: HTTPResponder {
             return try await Forwarder.forward(call)
         }
         if matches.contains(where: \.route.security.isCrossOrigin) {
-            // The route itself checks the origin. Any site may read the response, so that it can show why it was refused.
+            // The route itself checks the origin. Any site may read the response, so that it can show why it was
+            // refused.
             call.responseHeaders[.accessControlAllowOrigin] = "*"
             call.responseHeaders[.accessControlExposeHeaders] = "Retry-After"
             if call.request.method == .options { return Self.preflight }

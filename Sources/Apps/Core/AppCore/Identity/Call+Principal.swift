@@ -7,7 +7,8 @@ package protocol SessionAuthenticator: Sendable {
     func authenticate(cookie: String) async throws -> (principal: Principal, renewedCookie: String?)
     /// - Throws: a 401 ``Problem`` if the token has expired or was revoked.
     func authenticate(accessToken: String) async throws -> Principal
-    /// Returns a user's or client's rights from all sources, for work without a request. Nil if it is unknown or disabled.
+    /// Returns a user's or client's rights from all sources, for work without a request. Nil if it is unknown or
+    /// disabled.
     func currentPrincipal(_ id: String) async throws -> Principal?
     /// Returns the enabled users who have a permission, by id.
     func users(with permission: Permission) async throws -> [Principal]

@@ -7,7 +7,8 @@ import TandemSDK
 
 /// Access to the cluster, with tokens that carry exactly the rights of the user or channel that is acting.
 package struct ClusterGateway: Sendable {
-    /// A token is reused for five minutes and valid for fifteen, so a stream that is renewed every five never outlives it.
+    /// A token is reused for five minutes and valid for fifteen, so a stream that is renewed every five never outlives
+    /// it.
     package static let streamRenewal = Duration.seconds(300)
     private static let tokenReuse: TimeInterval = 300
     private static let tokenLifetime: TimeInterval = 900
@@ -40,7 +41,8 @@ package struct ClusterGateway: Sendable {
         nodes.authorized { try principal.bearerToken ?? token(for: principal) }
     }
 
-    /// A client for a channel, in all divisions. Never rename a channel: conversation and thread ids derive from its name.
+    /// A client for a channel, in all divisions. Never rename a channel: conversation and thread ids derive from its
+    /// name.
     package func client(forChannel name: String) -> TandemClient {
         client(
             for: Principal(

@@ -28,10 +28,12 @@ package struct JobKind: Sendable {
     let guarantee: Guarantee
     /// Gives a kind that waits for other systems this many concurrent runs of its own, so that it delays no other kind.
     let ownSlots: Int?
-    /// A run is cancelled after this many seconds. A longer limit needs `ownSlots`, and delays the takeover after a crash.
+    /// A run is cancelled after this many seconds. A longer limit needs `ownSlots`, and delays the takeover after a
+    /// crash.
     let timeLimit: TimeInterval
-    /// Whether a person waits for these jobs. They start on ``dueSignal(_:)`` and after each run, not only at the next poll.
-    /// With `ownSlots`, their lease is short and renewed while they run, so that another instance takes over sooner.
+    /// Whether a person waits for these jobs. They start on ``dueSignal(_:)`` and after each run, not only at the next
+    /// poll. With `ownSlots`, their lease is short and renewed while they run, so that another instance takes over
+    /// sooner.
     let isInteractive: Bool
     let run: @Sendable (Job) async throws -> Outcome
 

@@ -70,7 +70,8 @@ package struct JobQueue: Sendable {
         let now = clock.now
         let rows = try await database.query(
             """
-            SELECT DISTINCT kind FROM jobs WHERE state = 'pending' AND run_at <= \(now) AND (lease_until IS NULL OR lease_until <= \(now))
+            SELECT DISTINCT kind FROM jobs WHERE state = 'pending' AND run_at <= \(now)
+              AND (lease_until IS NULL OR lease_until <= \(now))
             """)
         return Set(try rows.map { try $0.get("kind") })
     }
@@ -103,20 +104,25 @@ package struct JobQueue: Sendable {
         var extended = job
         extended.lease = clock.now + seconds
         let rows = try await database.query(
-            "UPDATE jobs SET lease_until = \(extended.lease) WHERE id = \(job.id) AND lease_until = \(job.lease) RETURNING id"
-        )
+            """
+            UPDATE jobs SET lease_until = \(extended.lease) WHERE id = \(job.id) AND lease_until = \(job.lease)
+            RETURNING id
+            """)
         return rows.isEmpty ? job : extended
     }
 
-    /// Records a successful run. A job that was scheduled again meanwhile stays due. Has no effect once another claim holds it.
+    /// Records a successful run. A job that was scheduled again meanwhile stays due. Has no effect once another claim
+    /// holds it.
     package func finish(_ job: Job, _ outcome: JobKind.Outcome) async throws {
         var next: Date?
         switch outcome {
         case .again(let time): next = time
         case .done:
             let deleted = try await database.query(
-                "DELETE FROM jobs WHERE id = \(job.id) AND lease_until = \(job.lease) AND revision = \(job.revision) RETURNING id"
-            )
+                """
+                DELETE FROM jobs WHERE id = \(job.id) AND lease_until = \(job.lease) AND revision = \(job.revision)
+                RETURNING id
+                """)
             guard deleted.isEmpty else { return }
         }
         try await database.query(
@@ -142,7 +148,8 @@ package struct JobQueue: Sendable {
             """)
     }
 
-    /// Returns the number of pending jobs that have failed, and how long the oldest due job that is not running has waited.
+    /// Returns the number of pending jobs that have failed, and how long the oldest due job that is not running has
+    /// waited.
     func backlog() async throws -> (retrying: Int, delay: TimeInterval) {
         let now = clock.now
         let row = try await database.query(

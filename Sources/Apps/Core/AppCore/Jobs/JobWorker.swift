@@ -15,7 +15,8 @@ package final class JobWorker: Sendable {
     /// A run is cancelled well before its lease ends.
     private static let leaseMargin = JobQueue.lease / 2
     /// The seconds of an interactive job's lease, and between its renewals.
-    private static let (shortLease, renewalInterval) = (10.0, 2.0)
+    private static let shortLease = 10.0
+    private static let renewalInterval = 2.0
 
     private let queue: JobQueue
     private let kinds: [String: JobKind]
@@ -86,7 +87,8 @@ package final class JobWorker: Sendable {
         }
     }
 
-    /// Runs a claimed job and records its outcome. If that cannot be recorded, the lease lapses and the guarantee applies.
+    /// Runs a claimed job and records its outcome. If that cannot be recorded, the lease lapses and the guarantee
+    /// applies.
     package func perform(_ job: Job) async {
         guard let kind = kinds[job.kind] else { return }
         let renewal = kind.isInteractive ? Task { await renewLease(of: job) } : nil

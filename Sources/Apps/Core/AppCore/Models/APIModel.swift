@@ -55,7 +55,8 @@ package struct FieldRule: Sendable {
     ///   - count: the number of items of a list or a dictionary.
     ///   - unique: the field that no two items of a list share; empty for the items themselves.
     ///   - references: the list route, such as `queues`, whose ids this field takes.
-    ///   - isSecret: makes an optional text at the top level of a ``ConfigurationKind`` write-only and encrypted at rest.
+    ///   - isSecret: makes an optional text at the top level of a ``ConfigurationKind`` write-only and encrypted at
+    ///     rest.
     package init(
         _ schema: Schema? = nil, title: String? = nil, note: String? = nil, standard: JSONValue? = nil,
         count: ClosedRange<Int>? = nil,

@@ -3,8 +3,8 @@ import JSONDocuments
 
 /// Derives the schema of a `Decodable` type by running its initializer against a decoder that records what it reads.
 ///
-/// Supports structs with synthesized decoding, ``Choice`` enums, lists, dictionaries and the usual scalar types. A type must not
-/// contain itself.
+/// Supports structs with synthesized decoding, ``Choice`` enums, lists, dictionaries and the usual scalar types. A type
+/// must not contain itself.
 package final class SchemaProbe {
     /// The rules of every model that was reached, by schema name.
     private(set) var rules: [String: [String: FieldRule]] = [:]

@@ -1,6 +1,7 @@
 /// Decides which addresses a user-configured URL may reach: public ones, and those that the operator has allowed.
 package struct AddressPolicy: Sendable {
-    /// All of IPv4, and IPv6's global unicast range. IPv6 loopback, link-local, unique local and multicast are outside it.
+    /// All of IPv4, and IPv6's global unicast range. IPv6 loopback, link-local, unique local and multicast are outside
+    /// it.
     private static let global = ["0.0.0.0/0", "2000::/3"].compactMap(IPNetwork.init)
     /// Private, shared, loopback, link-local, documentation, benchmarking, tunnel, multicast and reserved ranges.
     private static let special = [

@@ -2,7 +2,8 @@ import CCurl
 import Foundation
 import Synchronization
 
-/// A libcurl handle that connects only where the ``AddressPolicy`` allows, and keeps its connection open between transfers.
+/// A libcurl handle that connects only where the ``AddressPolicy`` allows, and keeps its connection open between
+/// transfers.
 ///
 /// Proof: its owner runs one operation at a time, and only that operation's thread uses the mutable fields.
 package final class CurlSession: @unchecked Sendable {

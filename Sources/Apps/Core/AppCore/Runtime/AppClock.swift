@@ -1,7 +1,8 @@
 import Foundation
 import Synchronization
 
-/// The one source of time in the applications, including their SQL. Tests move it forward together with the nodes' clocks.
+/// The one source of time in the applications, including their SQL. Tests move it forward together with the nodes'
+/// clocks.
 package final class AppClock: Sendable {
     private let offset = Mutex<TimeInterval>(0)
 

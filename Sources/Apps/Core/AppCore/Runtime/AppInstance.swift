@@ -96,7 +96,7 @@ package struct AppInstance: Service {
         registry.routes +=
             BackupRoutes(backups: backups).routes + RestoreRoutes(restores: restores, logger: logger).routes
         registry.backgroundTasks += [backups.releaseSnapshots, restores.run]
-        registry.routes += ConfigurationTables.routes(for: registry.configurationKinds)
+        registry.routes += ConfigurationRoutes.routes(for: registry.configurationKinds)
         services.batchKinds.withLock { [kinds = registry.batchKinds] in $0 = kinds }
         registry.routes += BatchRoutes(kinds: registry.batchKinds).routes
         registry.routes.append(OpenAPIDocument.route(describing: registry.routes))

@@ -4,11 +4,13 @@ import Foundation
 extension ChildProcess {
     private static let niceness: Int32 = 5
 
-    /// Runs a command at a low priority with its input at ``inheritedPath``, and returns its wait status and its output.
+    /// Runs a command at a low priority with its input at ``inheritedPath``, and returns its wait status and its
+    /// output.
     package static func filter(
         _ bytes: [UInt8], through command: [String], outputLimit: Int
     ) async throws -> (status: Int32, output: [UInt8]) {
-        let (input, output) = (try unnamedFile(), try unnamedFile())
+        let input = try unnamedFile()
+        let output = try unnamedFile()
         defer { for file in [input, output] { try? file.close() } }
         try input.write(contentsOf: bytes)
         let status = await run(

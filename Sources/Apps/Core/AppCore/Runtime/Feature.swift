@@ -20,8 +20,8 @@ package protocol Feature: SendableMetatype {
     /// uses this, whatever `parts:` says.
     static func declare(in declarations: inout Registry.Declarations)
 
-    /// Returns how to erase and export the feature's data about customers, or nil if it stores none. Every instance uses
-    /// this, whatever `parts:` says.
+    /// Returns how to erase and export the feature's data about customers, or nil if it stores none. Every instance
+    /// uses this, whatever `parts:` says.
     static func personalData(_ services: Services) -> (any PersonalData)?
 
     /// Removes or disowns the rows of a deleted user, whose id a new user can get. Every instance uses this, whatever

@@ -87,7 +87,8 @@ package final class Services: Sendable {
 
     /// Returns the division of another feature's document, named as `kind/id`. The outer nil means that there is none.
     package func division(ofDocument name: String) async throws -> String?? {
-        let (kind, id) = (String(name.prefix { $0 != "/" }), String(name.drop { $0 != "/" }.dropFirst()))
+        let kind = String(name.prefix { $0 != "/" })
+        let id = String(name.drop { $0 != "/" }.dropFirst())
         let rows = try await database.query("SELECT division FROM configuration WHERE kind = \(kind) AND id = \(id)")
         return try rows.first.map { try $0.optional("division") }
     }
@@ -105,7 +106,8 @@ package final class Services: Sendable {
 
     package var hasArchive: Bool { settings.files.archive != nil }
 
-    /// Returns a further store. By default it is a subfolder of the main one, or the same bucket. Backups do not include it.
+    /// Returns a further store. By default it is a subfolder of the main one, or the same bucket. Backups do not
+    /// include it.
     package func store(for purpose: StorePurpose) throws -> any FileStore {
         let files = settings.files
         let standard = Settings.Location(directory: files.directory.map { "\($0)/\(purpose)" }, s3: files.s3)

@@ -16,7 +16,8 @@ extension Settings {
         var policy: APIPolicy {
             var policy = APIPolicy()
             policy.allowedOrigins = allowedOrigins.compactMap(APIPolicy.origin)
-            (policy.requestsPerSecond, policy.burst) = (requestsPerSecond, burst)
+            policy.requestsPerSecond = requestsPerSecond
+            policy.burst = burst
             return policy
         }
 

@@ -2,6 +2,7 @@ import Foundation
 import HTTPServing
 import JSONDocuments
 import Logging
+import TandemSDK
 
 /// The configuration file of `tandem-apps`. `docs/operator/applications.md` describes each field.
 package struct Settings: APIModel {
@@ -113,14 +114,16 @@ package struct Settings: APIModel {
         return publicUrl ?? "\(listen.certificate == nil ? "http" : "https")://\(host):\(listen.port)"
     }
 
+    /// The address at which browsers and other systems reach this server's API.
+    package var apiURL: String { baseURL + TandemClient.basePath }
+
     package func problems() -> [FieldProblem] {
         var problems: [FieldProblem] = []
         func expect(_ isMet: Bool, _ pointer: String, _ detail: String) {
             if !isMet { problems.append(FieldProblem(pointer, detail)) }
         }
-        let (origin, form) = (
-            "^https?://[^/?#@ ]+$", "must be http://host[:port] or https://host[:port], without a path"
-        )
+        let origin = "^https?://[^/?#@ ]+$"
+        let form = "must be http://host[:port] or https://host[:port], without a path"
         expect(publicUrl?.fits(pattern: origin) ?? true, "/publicUrl", form)
         for (index, node) in cluster.nodes.enumerated() {
             expect(node.fits(pattern: origin), "/cluster/nodes/\(index)", form)

@@ -26,7 +26,8 @@ struct TestClock: Sendable {
 
     init(_ services: Services) throws {
         self.services = services
-        let (token, cluster) = (try services.cluster.testClockToken(), services.settings.cluster)
+        let token = try services.cluster.testClockToken()
+        let cluster = services.settings.cluster
         nodes = cluster.nodes.map { TandemClient(servers: [$0], token: token, authorityFile: cluster.authority) }
     }
 

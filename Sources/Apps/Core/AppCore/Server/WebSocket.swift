@@ -2,7 +2,8 @@ import JSONDocuments
 import NIOCore
 import NIOWebSocket
 
-/// A path that accepts WebSockets. The handler authenticates the client itself; browsers cannot read a refused handshake.
+/// A path that accepts WebSockets. The handler authenticates the client itself; browsers cannot read a refused
+/// handshake.
 package struct SocketRoute: Sendable {
     let path: String
     private let handler: @Sendable (Call, WebSocket) async throws -> Void
@@ -28,7 +29,8 @@ package struct SocketRoute: Sendable {
     }
 }
 
-/// A WebSocket that exchanges JSON objects with a `type`. It sends pings, and closes when the client is silent or too slow.
+/// A WebSocket that exchanges JSON objects with a `type`. It sends pings, and closes when the client is silent or too
+/// slow.
 package struct WebSocket: Sendable {
     /// The most bytes of a message from the client.
     private static let messageLimit = 16 << 10

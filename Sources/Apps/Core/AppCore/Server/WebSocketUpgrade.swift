@@ -7,8 +7,8 @@ import NIOWebSocket
 
 /// Turns an HTTP connection into a WebSocket at any of its requests. Every other request passes through.
 ///
-/// NIO's own upgrade handler looks only at a connection's first request, which fails behind a proxy that reuses connections, and
-/// it closes the connection without a response when it refuses an upgrade.
+/// NIO's own upgrade handler looks only at a connection's first request, which fails behind a proxy that reuses
+/// connections, and it closes the connection without a response when it refuses an upgrade.
 final class WebSocketUpgrade: ChannelDuplexHandler, RemovableChannelHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias InboundOut = HTTPServerRequestPart
@@ -62,7 +62,8 @@ final class WebSocketUpgrade: ChannelDuplexHandler, RemovableChannelHandler {
 
     private func upgrade(_ head: HTTPRequestHead, _ context: ChannelHandlerContext) {
         state = .switching
-        let (channel, pipeline) = (context.channel, context.pipeline.syncOperations)
+        let channel = context.channel
+        let pipeline = context.pipeline.syncOperations
         let headers = Self.handshake.buildUpgradeResponse(
             channel: channel, upgradeRequest: head, initialResponseHeaders: [:])
         // The decoder leaves asynchronously, so it goes before the response that lets the client send frames.

@@ -1,0 +1,75 @@
+import Database
+import JSONDocuments
+
+/// Validation and storage of a change, for routes and batches alike.
+extension ConfigurationStore {
+    typealias Validated = (json: JSONValue, division: String?)
+
+    func validated(_ body: JSONValue, id: String, by user: Principal) async throws -> Validated {
+        let document = try Kind(json: body, schema: schema)
+        try requireOwnership(of: document.division, by: user)
+        let problems = try await Kind.problems(ofID: id) + document.problems(checkedWith: services)
+        guard problems.isEmpty else { throw Problem.invalid(problems) }
+        return (schema.fillingDefaults(body), document.division)
+    }
+
+    /// Writes or deletes a document together with its audit entry.
+    /// - Parameter check: may refuse the change; it gets the current entity tag.
+    func change(
+        _ id: String, to new: Validated?, by user: Principal, check: (String?) throws -> Void
+    ) async throws -> (isNew: Bool, version: Int) {
+        let kind = Kind.info.path
+        if new == nil, Kind.refusesDeletionInUse, let row = try await current(id, user, in: services.database) {
+            try requireOwnership(of: row.division, by: user)
+            try await services.requireUnused(kind, id)
+        }
+        let result: (Bool, Int) = try await services.database.transaction { transaction in
+            // One lock for the kind: a lock for each document of a large batch would fill PostgreSQL's lock table.
+            try await transaction.lock(Self.topic)
+            let old = try await current(id, user, in: transaction)
+            if let old { try requireOwnership(of: old.division, by: user) }
+            guard old != nil || new != nil else { throw missing(id) }
+            try check(old?.entityTag)
+            let version = try await AuditLog.record(
+                kind: kind, id: id, before: old.map(stored), after: new.map { forAudit($0.json) }, by: user,
+                at: services.now,
+                in: transaction)
+            guard let new else {
+                try await transaction.query("DELETE FROM configuration WHERE kind = \(kind) AND id = \(id)")
+                try await Kind.didChange(id, from: old.map(decoded), to: nil, services, in: transaction)
+                return (false, version)
+            }
+            let document = withoutSecrets(new.json)
+            let secrets = try sealedSecrets(of: new.json, id: id, replacing: old)
+            let text = ([id] + document.texts).joined(separator: "\n")
+            let saved = try await transaction.query(
+                """
+                INSERT INTO configuration VALUES (\(kind), \(id), \(version), \(new.division),
+                    \(document.encodedText), \(text), \(secrets.encodedText))
+                ON CONFLICT (kind, id) DO UPDATE SET version = excluded.version, division = excluded.division,
+                    document = excluded.document, search_text = excluded.search_text, secrets = excluded.secrets
+                RETURNING *
+                """)
+            try await Kind.didChange(
+                id, from: old.map(decoded), to: decoded(saved[0].decode()), services, in: transaction)
+            return (old == nil, version)
+        }
+        services.hub.publish(Signal("changed", on: Self.topic))
+        return result
+    }
+
+    package func requireOwnership(of division: String?, by user: Principal) throws {
+        guard user.seesAllDivisions || division.map(user.divisions.contains) ?? false else {
+            let own = user.divisions.joined(separator: ", ")
+            throw Problem.forbidden(
+                "You may change only a \(Kind.info.singular) whose division is one of yours: \(own).")
+        }
+    }
+}
+
+extension JSONValue {
+    /// All text values, for search.
+    fileprivate var texts: [String] {
+        text.map { [$0] } ?? (list ?? members?.map(\.value) ?? []).flatMap(\.texts)
+    }
+}
