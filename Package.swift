@@ -96,6 +96,13 @@ func test(_ path: String, _ dependencies: [Target.Dependency], exclude: [String]
         name: name, dependencies: dependencies, path: "Tests/\(path)", exclude: exclude, swiftSettings: tests)
 }
 
+// The features that no other feature depends on.
+let features: [Target.Dependency] = [
+    "Assist", "Colleagues", "CustomerSearch", "Dashboards", "ExternalRouting", "JourneyAnalysis", "MetaChannels",
+    "Quality", "ReportExports", "SocialNetworks", "Supervision", "CoBrowse", "Engagement", "Dialer", "Coaching",
+    "TeamChat", "WorkCapture", "WorkTriggers",
+]
+
 let package = Package(
     name: "tandem",
     products: [.library(name: "TandemSDK", targets: ["TandemSDK"])],
@@ -293,13 +300,7 @@ let package = Package(
         library("Apps/Workforce", "Planning", ["Primitives", "TextFiles"]),
         feature("Workforce", "Workforce", ["Alerts", "Planning", "WhatIf"]),
         feature("Workforce", "Coaching", ["MessageStore", "Workforce"]),
-        program(
-            "Apps", "tandem-apps",
-            [
-                "Assist", "Colleagues", "CustomerSearch", "Dashboards", "ExternalRouting", "JourneyAnalysis",
-                "MetaChannels", "Quality", "ReportExports", "SocialNetworks", "Supervision", "CoBrowse", "Engagement",
-                "Dialer", "Coaching", "TeamChat", "WorkCapture", "WorkTriggers", arguments, lifecycle, logging,
-            ]),
+        program("Apps", "tandem-apps", features + [arguments, lifecycle, logging]),
 
         // These let Scripts/build compile several programs in one parallel build.
         .target(name: "Servers", dependencies: ["tandem-node", "tandem-apps", "tandemctl"], path: "Scripts/Servers"),
@@ -337,9 +338,6 @@ let package = Package(
         test("Cluster/DecisionTests", ["DecisionDocuments", "DecisionTables", "JSONDocuments"], exclude: ["Cases"]),
         test("TidyTests", []),
         test("Cluster/ValueParsingTests", ["PhoneNumbers", "MailAddresses", "NodeIO", "Primitives"]),
-        test("Apps/ExpressionTests", ["Expressions", "JSONDocuments", "Primitives"], exclude: ["Cases", "README.md"]),
-        test(
-            "Apps/FlowEngineTests", ["FlowEngine", "JSONDocuments", "Primitives", "YAMLDocuments"], exclude: ["Cases"]),
         test("Cluster/TextFilesTests", ["TextFiles", "Primitives"]),
         test(
             "Cluster/SecureTransportTests",
@@ -350,19 +348,6 @@ let package = Package(
         test("Cluster/TandemctlTests", ["OperatorCommands", "ChildProcesses", "JSONDocuments", nio, nioPosix, yams]),
         test("Cluster/NodeConfigurationTests", ["NodeIO", "Primitives"]),
         test("Cluster/APIClientTests", ["APIClient", "TandemSDK", "Cryptography", "Primitives", nio, nioPosix]),
-        test(
-            "Apps/AppsTests",
-            [
-                "Reporting", "ReportExports", "WhatIf", "TandemSDK", "AppCore", "Database", "CustomerSearch",
-                "MessageStore", "SCIM", "JourneyAnalysis", "Supervision", "Engagement", "Webhooks", "DataActions",
-                "JSONDocuments", "Primitives", logging,
-            ]),
-        test("Apps/BotTests", ["Bots", "Primitives"]),
-        test("Apps/PlanningTests", ["Planning"]),
-        test(
-            "Apps/CallTests",
-            ["Asterisk", "CallControl", "Campaigns", "Pacing", "Payments", "Primitives", "Quality", "PhoneSetup"]),
-        test("Apps/ChannelTests", ["Mail", "MetaChannels", "SMS", "SocialNetworks"]),
         test("Cluster/AcceptanceTests", ["APIClient", "TandemSDK", nioPosix]),
         // No tests of its own, so that it is optimized like what it is held against.
         .target(
@@ -370,8 +355,15 @@ let package = Package(
             path: "Tests/Cluster/ScenarioReference", swiftSettings: strict),
         test("Cluster/ScenarioTests", ["ScenarioReference", "JSONDocuments"], exclude: ["Scenarios"]),
         test("Cluster/LabTests", ["History", "Linearizability", "TextFiles", yams]),
+        .target(
+            name: "AppsTestSupport", dependencies: features, path: "Tests/Apps/AppsTestSupport", swiftSettings: tests),
+        test("Apps/LibrariesTests", ["AppsTestSupport"], exclude: ["Expressions/Cases", "Expressions/README.md"]),
+        test("Apps/AutomationTests", ["AppsTestSupport"], exclude: ["FlowEngine/Cases"]),
     ]
 )
+for area in ["Core", "Desktop", "Channels", "Website", "Phone", "Outbound", "Insights", "Workforce"] {
+    package.targets.append(test("Apps/\(area)Tests", ["AppsTestSupport"]))
+}
 
 // libFuzzer brings the main function of this program: it is built by `make fuzz` alone, with --sanitize=fuzzer.
 if Context.environment["TANDEM_FUZZ"] != nil {

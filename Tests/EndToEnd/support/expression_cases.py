@@ -1,4 +1,4 @@
-"""Runs generated cases through the Swift test that reads files of cases (Tests/Apps/ExpressionTests/README.md)."""
+"""Runs generated cases through the Swift test of case files (Tests/Apps/LibrariesTests/Expressions/README.md)."""
 
 import json
 import os

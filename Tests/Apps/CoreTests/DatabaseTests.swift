@@ -1,3 +1,4 @@
+import AppsTestSupport
 import Database
 import Foundation
 import Primitives

@@ -1,11 +1,12 @@
 import AppCore
+import AppsTestSupport
 import Database
 import Foundation
 import Logging
 import Synchronization
 import Testing
 
-@Suite(.serialized, .timeLimit(.minutes(5))) struct JobTests {
+@Suite(.serialized, .timeLimit(.minutes(5))) struct JobDatabaseTests {
     private struct Failure: Error {}
 
     private let clock = AppClock()

@@ -1,9 +1,9 @@
-import Database
+package import Database
 import Foundation
 import Logging
 
 /// Runs `body` against a PostgreSQL of its own, in a folder that only the test's user may enter.
-func withPostgres(subfolder: String = "postgres", _ body: (Database) async throws -> Void) async throws {
+package func withPostgres(subfolder: String = "postgres", _ body: (Database) async throws -> Void) async throws {
     let folder = FileManager.default.temporaryDirectory.appending(path: "tandem-\(UUID().uuidString)")
     try FileManager.default.createDirectory(
         at: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
