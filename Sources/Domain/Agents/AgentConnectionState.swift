@@ -1,11 +1,11 @@
 public import Primitives
 
-/// Whether anybody sits at an agent's desktop (routing-semantics 5, "Agent connection").
+/// Whether an agent's desktop is connected (routing-semantics 5, "Agent connection").
 public enum AgentConnectionState: Sendable, Equatable, WireValue {  // wire: since=23 label="reach"
     case connected  // wire: tag=0
-    /// Nothing is offered; connected work stays for a while.
+    /// The agent receives no offers, and keeps its connected work for a while.
     case lost(since: Instant)  // wire: tag=1
-    /// For so long that its customers were given to others.
+    /// The agent was lost for so long that its connected work was released.
     case gone(since: Instant)  // wire: tag=2
 
     var lostSince: Instant? {
@@ -19,12 +19,12 @@ public enum AgentConnectionState: Sendable, Equatable, WireValue {  // wire: sin
 }
 
 extension AgentState {
-    /// How long an agent counts as there after its last sign of life.
+    /// How long an agent counts as connected after its last sign of life.
     static let connectionTimeout = TimeSpan.seconds(30)
     /// How long a lost agent stays on queue.
     static let offQueueAfter = TimeSpan.seconds(20)
 
-    /// Whether somebody would miss the agent.
+    /// Whether the agent's connection is monitored.
     var isWatched: Bool {
         isConfigured && settings.managedBy == nil && connectionState == .connected && (onQueue || !slots.isEmpty)
     }
@@ -32,7 +32,7 @@ extension AgentState {
     /// Whether the agent is deleted and has not yet released its work.
     var awaitsRetirement: Bool { settings.isDeleted && (onQueue || !connectionState.isGone) }
 
-    /// When its silence, or its loss, has its next consequence.
+    /// Returns when the agent's silence or lost connection next needs a decision.
     func connectionDue(_ soft: AgentSoft) -> Instant? {
         if awaitsRetirement { return .zero }
         return switch connectionState {
@@ -55,17 +55,17 @@ extension AgentTurn {
         checkConnection()
     }
 
-    /// What rings is withdrawn at once, and counts for nobody as unanswered.
+    /// Marks the connection as lost. Ringing offers are withdrawn at once, and do not count as unanswered.
     private mutating func lose() {
         log(.reachChanged(.lost(since: context.now)))
         giveBackOffers(.disconnected)
     }
 
-    /// What follows from silence, and from having been lost for so long.
+    /// Applies the timeouts for a silent agent and for a lost one.
     mutating func checkConnection() {
         if state.awaitsRetirement { return retire() }
         if state.isWatched {
-            // A new leader has heard of nobody yet.
+            // A new leader has seen no sign of life yet, so it starts the timeout now.
             guard let silentFrom = soft.silentFrom else {
                 return soft.recordSignOfLife(AgentCommand.noSession, in: context)
             }
@@ -112,7 +112,7 @@ extension AgentTurn {
         }
     }
 
-    /// It did not come back in time: its customers go on without it, and the codes that it owes are set.
+    /// Releases the work of an agent who did not reconnect in time, and sets default codes for its after-contact work.
     private mutating func giveUpWork(lostSince: Instant) {
         log(.reachChanged(.gone(since: lostSince)))
         for slot in state.slots {

@@ -1,10 +1,10 @@
 internal import Primitives
 
-/// What an agent knows without logging it: bids in hand, the bid window, the patience for awards. A failover forgets
-/// it, and the new leader counts afresh.
+/// An agent's soft state: received bids, the bid window and award deadlines. It is never logged: a failover discards
+/// it, and the new leader restarts the timers.
 public struct AgentSoft: Sendable, Equatable {
-    /// Where a bid stands: a queue whose best is of a medium that the agent has no room for now bids another one, and
-    /// the first counts again when an award comes to nothing.
+    /// Bids are stored by queue and medium. If the agent has no capacity for the medium of a queue's best ticket, the
+    /// queue bids another medium. The earlier bids count again if an award fails.
     struct BidKey: Sendable, Hashable {
         let queue: QueueID
         let media: MediaType
@@ -15,41 +15,41 @@ public struct AgentSoft: Sendable, Equatable {
         }
     }
 
-    /// What a queue last said there, and when.
+    /// A queue's latest bids for one medium, and their time of arrival.
     private struct QueueBids: Sendable, Equatable {
         var bids: [Bid]
         let areTentative: Bool
         var received: Instant
     }
 
-    /// A queue's best bid for a room that the agent has no more.
+    /// A queue's best bid, made for a capacity that the agent no longer has.
     private struct Outdated: Sendable, Equatable {
         let bid: Bid
-        /// What stands behind it in its own medium is in hand then.
+        /// If the bid was awarded, the agent already has the queue's next bids in that medium.
         let isAwarded: Bool
-        /// A queue that has not bid anew by then has nothing.
+        /// A queue that has not bid again by this time is assumed to have no work.
         let until: Instant
     }
 
     private var bidLists: [BidKey: QueueBids] = [:]
     private var outdated: [QueueID: Outdated] = [:]
-    /// Work in hand that its queue does not know any more.
+    /// Assigned tickets that their queue reports as unknown.
     private var forgotten: [Ticket: Forgotten] = [:]
     var reservation = MediumReservation()
     var windowEnds: Instant?
     var awardDeadlines: [UInt64: Instant] = [:]
-    /// When `available` and `status?` are said next; at once after a failover.
+    /// When to send `available` and `status?` next. After a failover that is at once.
     var announceAt = Instant.zero
-    /// No conversation is asked about its code before this.
+    /// The earliest time at which to query conversations about overdue wrap-up codes.
     var askForCodesAt = Instant.zero
-    /// Queues of which the agent is no member but which aim at it, and until when they are told how it is.
+    /// Queues that target the agent without having it as a member, and until when they receive its snapshots.
     private var listeners: [QueueID: Instant] = [:]
     private static let listenerLimit = 64
-    /// How long a queue that asked is told of every change; it asks again before that.
+    /// How long such a queue receives every change after asking. It asks again before this expires.
     private static let listening = TimeSpan.seconds(10)
-    /// The sequence of the last word about this agent; each one is newer than the one before.
+    /// The sequence of the agent's last snapshot. Sequences increase strictly.
     var lastSequence = Instant.zero
-    /// What follows from the figures, kept so that a word costs no sum; nil until this leader has decided something.
+    /// Cached from the statistics, so that a snapshot needs no sum. Nil until this leader's first decision.
     var shares: TimeShares?
 
     private struct Forgotten: Sendable, Equatable {
@@ -58,8 +58,9 @@ public struct AgentSoft: Sendable, Equatable {
         var length = TimeSpan.zero
     }
 
-    /// A queue says that it does not know this work any more.
-    /// - Returns: for how long it has kept saying so. Silence hardly counts: what holds its answers up holds its stream up, too.
+    /// Records a queue's report that it no longer knows this ticket.
+    /// - Returns: how long the queue has kept reporting that. A gap between reports counts only a little, because
+    ///   whatever delays the reports also delays the queue's logged messages.
     mutating func forgotten(_ ticket: Ticket, attempt: UInt32, besides slots: [AgentSlot], at now: Instant) -> TimeSpan
     {
         forgotten = forgotten.filter { known in slots.contains { $0.ticket == known.key } }
@@ -76,7 +77,7 @@ public struct AgentSoft: Sendable, Equatable {
     /// The open sessions, each with the time at which it expires unless it is renewed.
     private var sessions: [UInt64: Instant] = [:]
     private var heartbeatUntil = Instant.zero
-    /// From when on the agent counts as lost; nil until this leader has begun to count.
+    /// The time from which the agent counts as lost. Nil until this leader has started the timer.
     private(set) var silentFrom: Instant?
     private static let sessionLimit = 16
 
@@ -99,21 +100,22 @@ public struct AgentSoft: Sendable, Equatable {
         }
     }
 
-    /// Closes a session. Only other sessions and heartbeats keep the agent connected afterwards; earlier requests do not.
+    /// Closes a session. Only other sessions and heartbeats keep the agent connected afterwards; earlier requests do
+    /// not.
     mutating func close(_ session: UInt64) {
         guard sessions.removeValue(forKey: session) != nil else { return }
         silentFrom = sessions.values.reduce(heartbeatUntil, max)
     }
 
-    // MARK: words
+    // MARK: announcements and bids
 
-    /// Those who are told of every change.
+    /// Returns the queues that receive every change of the agent.
     func audience(_ state: AgentState, at now: Instant) -> [QueueID] {
         if listeners.isEmpty { return state.settings.queues }
         return state.settings.queues + listeners.filter { $0.value > now }.keys.sorted()
     }
 
-    /// A queue that aims at this agent has asked. Those beyond the limit hear only the answer to their question.
+    /// Registers a queue that targets this agent. A queue beyond the limit receives only the reply to its request.
     mutating func listen(_ queue: QueueID, in context: DecisionContext) {
         listeners = listeners.filter { $0.value > context.now }
         guard listeners.count < Self.listenerLimit || listeners[queue] != nil else { return }
@@ -124,31 +126,33 @@ public struct AgentSoft: Sendable, Equatable {
         state.slots.contains { $0.isReserved || $0.isConnected || lacksDeadline($0) } || !state.room.isZero
     }
 
-    /// When its conversation is asked next; nil unless only a code can free this slot.
+    /// Returns when to query the slot's conversation next, or nil unless only a wrap-up code can free the slot.
     func codeQueryDue(_ slot: AgentSlot) -> Instant? {
         guard case .wrapUp(_, nil) = slot.state, askForCodesAt != .distantFuture else { return nil }
         return slot.contact.ended.map { max($0 + AgentState.codeQueryInterval, askForCodesAt) }
     }
 
-    /// An award whose patience a failover forgot: it is counted afresh.
+    /// Returns whether the slot is an award whose deadline was lost in a failover, and must be restarted.
     func lacksDeadline(_ slot: AgentSlot) -> Bool { slot.reservation.map { awardDeadlines[$0] == nil } ?? false }
 
-    /// Bids in hand, in no order.
+    /// All stored bids, unordered.
     var bids: [Bid] { bidLists.values.flatMap(\.bids) }
-    /// Those that say what waits now. While a window waits for a late timer they grow no older: it will award one of them.
+    /// Returns the bids recent enough to block a lower push. Bids do not age while the bid window waits for a late
+    /// timer, because that timer will award one of them.
     func claims(at now: Instant) -> [Bid] {
         let time = min(now, windowEnds ?? now)
         return bidLists.values.flatMap { time - $0.received <= AgentState.bidClaim ? $0.bids : [] }
     }
 
-    /// A queue's new word takes the place of its last one.
+    /// Stores a queue's bids, replacing its earlier ones for the same medium.
     mutating func keep(_ bids: [Bid], areTentative: Bool, at now: Instant) {
         guard let first = bids.first else { return }
         bidLists[BidKey(first)] = QueueBids(bids: bids, areTentative: areTentative, received: now)
         if !outdated.isEmpty { outdated[first.queue] = nil }
     }
 
-    /// The queues of these bids, the highest first, are hearing that the agent's room has changed, and will bid anew.
+    /// Notes that the queues of these bids will bid again, once they learn that the agent's capacity has changed.
+    /// `bids` must be sorted highest first.
     mutating func expectBids(after bids: [Bid], areAwarded: Bool = false, in context: DecisionContext) {
         if bids.isEmpty || context.hasInstantDelivery { return }
         outdated = outdated.filter { $0.value.until >= context.now }
@@ -157,14 +161,14 @@ public struct AgentSoft: Sendable, Equatable {
         }
     }
 
-    /// Of the queues whose new bids are still expected and may tell more about this medium, in no order.
+    /// Returns, unordered, the outdated bids of queues whose next bids could reveal work in this medium.
     func outdatedBids(hiding media: MediaType, at now: Instant) -> [Bid] {
         outdated.values.filter { $0.until >= now && !($0.isAwarded && $0.bid.media == media) }.map(\.bid)
     }
 
     func isTentative(_ bid: Bid) -> Bool { bidLists[BidKey(bid)]?.areTentative ?? false }
 
-    /// They go on keeping lower work away while their queues are asked.
+    /// Keeps the tentative bids blocking lower pushes while the agent asks their queues for firm ones.
     mutating func renewTentativeBids(at now: Instant) {
         for (key, list) in bidLists where list.areTentative { bidLists[key]?.received = now }
     }
@@ -173,21 +177,22 @@ public struct AgentSoft: Sendable, Equatable {
         bidLists = bidLists.filter { $0.key.queue != queue || !$0.value.areTentative }
     }
 
-    /// What a queue bid for other media, and ranks above its best of now, is not there any more, or never was the agent's turn.
-    /// - Parameter fits: whether the agent could take it: only then would the queue have named it.
+    /// Drops a queue's bids in other media that outrank its current best. Those tickets are gone, or were never this
+    /// agent's to take.
+    /// - Parameter fits: whether the agent could take a bid. Only then would the queue have bid it again.
     mutating func forget(above best: Bid, where fits: (Bid) -> Bool) {
         for key in bidLists.keys where key.queue == best.queue && key.media != best.media {
             bidLists[key]?.bids.removeAll { ($0.rank, $0.ticket) < (best.rank, best.ticket) && fits($0) }
         }
     }
 
-    /// The best that a queue has now: what it bid before and ranks lower stands behind it.
+    /// Stores a queue's current best bid, followed by its earlier bids of lower rank.
     mutating func keep(next bid: Bid, at now: Instant) {
         let behind = (bidLists[BidKey(bid)]?.bids ?? []).filter { ($0.rank, $0.ticket) > (bid.rank, bid.ticket) }
         keep([bid] + behind, areTentative: false, at: now)
     }
 
-    /// Nothing that this queue has bid is there any more.
+    /// Drops all bids of a queue, which has no such work any more.
     mutating func forget(_ queue: QueueID) { bidLists = bidLists.filter { $0.key.queue != queue } }
 
     mutating func drop(_ bid: Bid) { bidLists[BidKey(bid)]?.bids.removeAll { $0 == bid } }

@@ -1,7 +1,7 @@
 public import Primitives
 
 extension AgentState {
-    /// One row of the agent's table in offer-protocol section 2 for each command.
+    /// Decides a command. Each command is one row of the agent's table in offer-protocol section 2.
     public func decide(
         _ command: AgentCommand, soft: inout AgentSoft, in context: inout DecisionContext
     ) -> Decision<AgentState> {
@@ -19,7 +19,7 @@ extension AgentState {
     }
 }
 
-/// One decision of an agent while it is being made: a working copy of the state, and what follows.
+/// One decision of an agent in progress: a working copy of the state, and the messages to send.
 struct AgentTurn {
     private(set) var state: AgentState
     var soft: AgentSoft
@@ -78,13 +78,13 @@ struct AgentTurn {
         state.apply(event, at: context.now)
     }
 
-    /// What a queue may know now, with a sequence of its own.
+    /// Returns a snapshot of the agent for its queues, with a new sequence.
     mutating func nextSnapshot() -> AgentSnapshot {
         soft.lastSequence = max(context.now, soft.lastSequence + .microseconds(1))
         return state.snapshot(at: soft.lastSequence, soft.reservation)
     }
 
-    /// The same with what concerns this queue alone.
+    /// Returns a new snapshot with this queue's time share.
     mutating func nextSnapshot(to queue: QueueID) -> AgentSnapshot {
         var snapshot = nextSnapshot()
         snapshot.timeShare = shares[queue]
@@ -93,7 +93,7 @@ struct AgentTurn {
 
     var shares: TimeShares { soft.shares ?? TimeShares(state) }
 
-    /// Of what queues offer: less while the agent is kept for one medium.
+    /// The capacity for offers from queues. It is lower while the agent is reserved for one medium.
     var capacity: Capacity { Capacity(state.slots, state.utilization, keptFor: soft.reservation.kept) }
 
     private func capacity(without reservation: UInt64?) -> Capacity {
@@ -110,7 +110,7 @@ struct AgentTurn {
     private mutating func reserve(_ work: OfferedWork) {
         if work.approach != .offered { return takeUp(work) }
         guard state.takesOffers, state.settings.skills.satisfies(work.skills) else { return refuse(work) }
-        // Something else may ring since the agent has awarded it, and alone.
+        // The agent awarded this ticket itself. Check the fit again: a call that rings alone may have come since.
         if let own = state.slots.first(where: { $0.reservation != nil && $0.ticket == work.ticket })?.reservation,
             fits(work, insteadOf: own), !choosesAnew(own, offered: work)
         {
@@ -120,11 +120,11 @@ struct AgentTurn {
             let higher = higherBids(than: work)
             if expectsHigherBid(than: work, behind: higher) { return postpone(work) }
             if higher.leaveRoom {
-                // What ranks higher does not come behind it, either.
+                // Award the higher bids first, so that they are not served after this push.
                 for bid in higher.bids { awardNow(bid) }
                 return ring(work, replacing: nil)
             }
-            // The other bids go on to keep lower ones away, until they are renewed or too old.
+            // The other bids keep blocking lower pushes until they are renewed or expire.
             soft.windowEnds = nil
             if let best = higher.bids.first { awardNow(best) }
             return refuse(work)
@@ -133,12 +133,12 @@ struct AgentTurn {
         refuse(work)
     }
 
-    /// What the agent or somebody else has chosen for it is connected as soon as it has a slot; off queue, too.
+    /// Takes work that the agent chose or was assigned. It connects once it has a slot, even off queue.
     private mutating func takeUp(_ work: OfferedWork) {
         guard state.exists, !state.isFull, work.approach != .forced || state.connectionState == .connected else {
             return refuse(work)
         }
-        // Whoever begins work is there.
+        // Starting work is a sign of life.
         if work.approach != .forced { here(AgentCommand.noSession) }
         if work.approach.ignoresCapacity || state.capacity.free(work.media, work.label) > 0 {
             return ring(work, replacing: nil)
@@ -147,8 +147,8 @@ struct AgentTurn {
         ring(work, replacing: award)
     }
 
-    /// An award was made for the rank of its bid. Where less is offered on it, as after an edit, a bid that it had beaten may be
-    /// the best now: that one is awarded in its place.
+    /// Awards a better bid instead if the offered work ranks below the awarded bid, as it can after an edit. A bid that
+    /// the award had beaten may then be the best. Returns whether it replaced the award.
     private mutating func choosesAnew(_ reservation: UInt64, offered work: OfferedWork) -> Bool {
         guard let award = state.award(reservation), award.rank < work.rank else { return false }
         let capacity = capacity(without: reservation)
@@ -160,7 +160,7 @@ struct AgentTurn {
         return true
     }
 
-    /// The lowest ungranted award below `work` whose slot `work` could have.
+    /// Returns the lowest ungranted award that ranks below `work` and whose slot would make `work` fit.
     private func lowerAwardMakingRoom(for work: OfferedWork) -> UInt64? {
         let lower = state.slots.filter { $0.reservation != nil && ($0.rank, $0.ticket) > (work.rank, work.ticket) }
         for slot in lower.sorted(by: { ($0.rank, $0.ticket) > ($1.rank, $1.ticket) }) {
@@ -173,7 +173,7 @@ struct AgentTurn {
         send(to: work.queue, .refused(work.ticket, attempt: work.attempt, nextSnapshot(to: work.queue)))
     }
 
-    /// The push competes as a bid with those that are about to come.
+    /// Refuses a push and stores it as a bid, to compete with the bids that are about to arrive.
     private mutating func postpone(_ work: OfferedWork) {
         refuse(work)
         let bid = Bid(queue: work.queue, ticket: work.ticket, rank: work.rank, media: work.media, label: work.label)
@@ -190,14 +190,14 @@ struct AgentTurn {
         if state.award(reservation) != nil {
             log(.awardDropped(reservation: reservation))
         } else if !state.room(keptFor: soft.reservation.kept).isZero {
-            // The award was given up before: nothing else tells the queue that there is room.
+            // The award was dropped earlier, so nothing else would tell the queue about the free capacity.
             announce(to: [work.queue])
         }
         guard context.planted != .release else { return }
         send(to: work.queue, .release(work.ticket, attempt: work.attempt, state.id))
     }
 
-    /// The queue may grant something else than was asked for, which takes more, or asks a skill that is gone.
+    /// Checks work against an award's slot. The queue may grant a heavier ticket, or one that needs a removed skill.
     private func fits(_ work: OfferedWork, insteadOf reservation: UInt64) -> Bool {
         let others = state.slots.filter { $0.reservation != reservation }
         return Capacity(others, state.utilization).free(work.media, work.label) > 0
@@ -215,7 +215,7 @@ struct AgentTurn {
     private mutating func ring(_ work: OfferedWork, replacing reservation: UInt64?) {
         if let reservation { soft.awardDeadlines[reservation] = nil }
         log(.reserved(work, replacing: reservation))
-        // Other bids may be for what is left, and their window open.
+        // While capacity remains, keep the other bids and their window.
         if state.room.isZero { soft.forgetBids() }
         send(to: work.queue, .ringing(work.ticket, attempt: work.attempt, state.id))
         if work.isOwn || !context.publishesEvents { return }
@@ -272,7 +272,8 @@ struct AgentTurn {
         }
     }
 
-    /// A queue that has forgotten the ticket cannot say how it ended. Its own word of that time can, and is on its way.
+    /// Returns whether to ignore a `status?` reply for now. A queue that no longer knows the ticket cannot report how
+    /// it ended, but its logged `free` can, and is in flight.
     private mutating func awaitsLoggedFree(_ ticket: Ticket, _ attempt: UInt32, _ reason: FreeReason) -> Bool {
         guard reason == .off, let slot = state.slot(ticket, attempt: attempt)?.0 else { return false }
         switch slot.state {
@@ -294,14 +295,14 @@ struct AgentTurn {
         }
     }
 
-    /// Its word also says that the work is connected: the queue's may come later.
+    /// The conversation's message implies that the work is connected. The queue's `connected` may arrive later.
     private mutating func handled(_ ticket: Ticket, _ attempt: UInt32, _ handling: Handling) {
         connected(ticket, attempt)
         guard let (slot, _) = state.slot(ticket, attempt: attempt), slot.handling != handling else { return }
         log(.handled(ticket, handling))
     }
 
-    // MARK: the agent's own
+    // MARK: from the agent's desktop
 
     private mutating func setPresence(_ presence: Presence, _ onQueue: Bool) -> AgentReply {
         guard state.exists else { return .unknown }
@@ -316,7 +317,7 @@ struct AgentTurn {
         return .done
     }
 
-    /// What rings meanwhile is somebody else's, where calls are kept away.
+    /// If a direct call blocks routed calls, those that are ringing go back to their queues.
     private mutating func setDirectCall(_ isActive: Bool) {
         guard isActive != state.isInDirectCall, !isActive || state.presence != .offline else { return }
         log(.directCall(isActive))
@@ -333,7 +334,7 @@ struct AgentTurn {
                 [.init("presence", .text(state.presence.description)), .init("onQueue", .flag(state.onQueue))]))
     }
 
-    /// Slots stay until the queue's word; ungranted awards are dropped.
+    /// Declines the ringing offers and drops ungranted awards. Reserved slots stay until their queue sends `free`.
     mutating func giveBackOffers(_ why: DeclineReason) {
         soft.forgetBids()
         for slot in state.slots {
@@ -363,7 +364,7 @@ struct AgentTurn {
         }
     }
 
-    /// Another shard lost what it held: its queues' slots are over, its conversations' codes will never come.
+    /// Handles a shard that lost its state: slots of its queues end, and its conversations will send no codes.
     private mutating func recovered(_ shard: ShardID) {
         let count = context.shardCount
         for slot in state.slots {
@@ -376,7 +377,7 @@ struct AgentTurn {
                 if queueLost { free(work.ticket, work.attempt, .off) }
             case .connected(let work, _):
                 if conversationLost { log(.wrapUpWaived(work.ticket, attempt: work.attempt)) }
-                // No after-contact work: the conversation may be lost with the queue, and then no code would end it.
+                // No after-contact work: the conversation may be lost too, and then no code would end it.
                 if queueLost { log(.freed(work.ticket, attempt: work.attempt, .end, wrapUp: nil)) }
             case .wrapUp: if conversationLost { dropWrapUp(slot) }
             }

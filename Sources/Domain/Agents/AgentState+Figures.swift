@@ -1,7 +1,7 @@
 internal import Primitives
 
 extension AgentState {
-    /// Everything until `now`.
+    /// Returns the statistics up to `now`.
     func figures(at now: Instant) -> AgentFigures {
         var figures = figures
         figures.pass(to: now, isStaffed: isStaffed, isOccupied: isOccupied)
@@ -9,10 +9,10 @@ extension AgentState {
     }
 
     private var isStaffed: Bool { onQueue && !notResponding }
-    /// Held work keeps the agent, too; parked work does not.
+    /// Held work occupies the agent; parked work does not.
     var isOccupied: Bool { slots.contains { $0.isWrapUp || $0.isConnected && $0.isInHand } }
 
-    /// Counts what an event means for the figures; the state is still as it was before.
+    /// Updates the statistics for an event. Call it before the event is applied.
     mutating func count(_ event: AgentEvent, at time: Instant) {
         figures.pass(to: time, isStaffed: isStaffed, isOccupied: isOccupied)
         switch event {
@@ -38,7 +38,7 @@ extension AgentState {
         }
     }
 
-    /// What waited here is the offer: as long as it rang.
+    /// Counts an answer. For an agent, the wait is the time for which the offer rang.
     private mutating func answered(_ slot: AgentSlot, _ work: OfferedWork, at time: Instant) {
         guard case .reserved(_, let since) = slot.state else { return }
         figures.count(work, at: time) { counts in
@@ -54,10 +54,10 @@ extension AgentState {
         case .off: break
         case .rona: figures.count(work, at: time) { $0.unanswered += 1 }
         case .declined: figures.count(work, at: time) { $0.declined += 1 }
-        // The end may be heard of before the beginning.
+        // The end of the contact can arrive before `connected`.
         case .end: answered(slot, work, at: time)
         case .failed, .notReached:
-            // Nobody was joined. How long it rang is not known any more.
+            // The customer was never connected. The ring time is no longer known, so subtract the mean.
             guard case .connected(_, let since) = slot.state else { return }
             figures.count(work, at: since) { counts in
                 guard counts.answered > 0 else { return }
@@ -75,6 +75,6 @@ extension AgentState {
 }
 
 extension OfferedWork {
-    /// Whether a customer waited for whoever takes it: who is consulted, or begins it, answers nobody.
+    /// Whether a customer waited for this offer. Consults and work that the agent began or pulled do not count.
     fileprivate var isCounted: Bool { role == .owner && !isOwn && !isPulled }
 }

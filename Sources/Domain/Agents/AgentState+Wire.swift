@@ -1,10 +1,10 @@
 public import Primitives
 
 extension AgentState {
-    /// The newest version of the state's form.
+    /// The newest version of the state's encoding.
     static let stateVersion: UInt8 = 1
 
-    /// Version 1: everything but the timers, which stand in the slots.
+    /// Version 1 holds everything except the timers, which follow from the slots.
     public func encodeState(into writer: inout ByteWriter) {
         writer.write(Self.stateVersion)
         writer.write(settings)

@@ -1,10 +1,12 @@
 public import Primitives
 
-/// An agent as a value: it alone decides about its slots (offer-protocol section 2, "Agent").
+/// The replicated state of an agent. Only the agent decides about its slots (offer-protocol section 2, "Agent").
 ///
-/// Invariants: slots never exceed the capacity that held when they were taken; a reserved or connected slot is freed
-/// only by its queue's word, by the conversation's `over`, or by reconciliation; reservation numbers only grow.
-/// Only `apply` and decoding write the fields.
+/// Invariants:
+/// - Slots never exceed the capacity that applied when they were taken.
+/// - Only its queue's message, the conversation's `over` or reconciliation frees a reserved or connected slot.
+/// - Reservation numbers only increase.
+/// - Only `apply` and decoding write the fields.
 public struct AgentState: Entity, Equatable {
     public typealias Command = AgentCommand
     public typealias Event = AgentEvent
@@ -15,31 +17,31 @@ public struct AgentState: Entity, Equatable {
     public static func recoveredCommand(_ shard: ShardID) -> AgentCommand { .recovered(shard) }
     public static func freshSoft() -> AgentSoft { AgentSoft() }
 
-    /// How long a bid keeps a lower push away: its window, and the one in which all queues bid anew after an award.
+    /// How long a bid blocks a lower push: its own bid window, plus the one in which queues bid again after an award.
     public static let bidClaim = TimeSpan.milliseconds(40)
-    /// How long a queue must keep answering `status?` with `off` before that counts instead of its own word about the end.
+    /// How long a queue must keep replying `off` to `status?` before the agent stops waiting for its logged `free`.
     static let unknownTicketTimeout = TimeSpan.seconds(30)
-    /// How long a wrap-up code is waited for before its conversation is asked, and asked again, whether it is still there.
+    /// How long the agent waits for a wrap-up code before each query whether the conversation still exists.
     public static let codeQueryInterval = TimeSpan.seconds(30)
-    /// How long an ungranted award is waited for.
+    /// How long the agent waits for the reply to an award.
     public static let awardTimeout = TimeSpan.milliseconds(500)
 
     public let id: AgentID
     private var sharedSettings = Shared(AgentSettings())
     public var settings: AgentSettings { _read { yield sharedSettings.value } }
     private var sharedUtilization = Shared(Utilization())
-    /// As the settings have it.
+    /// The utilization that results from the settings.
     public var utilization: Utilization { _read { yield sharedUtilization.value } }
     public internal(set) var presence = Presence.offline
     public internal(set) var onQueue = false
     public internal(set) var notResponding = false
-    /// Talks with somebody whom no queue has sent.
+    /// Whether the agent is in a call that no queue routed.
     public private(set) var isInDirectCall = false
     public internal(set) var slots: [AgentSlot] = []
     public internal(set) var idleSince = Instant.zero
-    /// The same without work that the agent has begun.
+    /// Like `idleSince`, but ignoring work that the agent began.
     public internal(set) var idleFromInbound = Instant.zero
-    /// When work last ended, its after-contact work included; going on queue does not count.
+    /// When work last ended, including its after-contact work. Going on queue does not reset it.
     public internal(set) var lastEnd = Instant.zero
     public internal(set) var connectionState = AgentConnectionState.connected
     var lastReservation: UInt64 = 0
@@ -50,21 +52,22 @@ public struct AgentState: Entity, Equatable {
     public var isConfigured: Bool { settings.version > 0 }
     /// Configured and not deleted.
     var exists: Bool { isConfigured && !settings.isDeleted }
-    /// On queue and responding: what is meant for this agent alone waits for it, even while its connection is lost.
+    /// On queue and responding. Work that targets this agent waits for it, even while its connection is lost.
     public var isAvailable: Bool { isConfigured && onQueue && !notResponding }
     var takesOffers: Bool { isAvailable && connectionState == .connected && !isFull }
-    /// Parked work, and what the agent begins itself, takes no room: from so many slots on nothing more comes at all.
+    /// Whether the agent has so many slots that it takes nothing more. Capacity alone does not bound them, because
+    /// parked work and work that the agent begins bypass it.
     var isFull: Bool { slots.count { $0.reservation == nil } >= ProtocolLimits.slots / 2 }
     var capacity: Capacity { Capacity(slots, utilization) }
 
-    /// What may still be taken; nothing while nothing may be offered.
+    /// The remaining capacity; none while the agent takes no offers.
     public var room: RemainingCapacity { room(keptFor: nil) }
 
     func room(keptFor kept: MediaType?) -> RemainingCapacity {
         takesOffers ? Capacity(slots, utilization, keptFor: kept).room : .none
     }
 
-    /// What could be taken were nothing of another medium in hand; nil where that does not matter.
+    /// The remaining capacity if the agent had no work of other media. Nil unless it can be reserved for a medium.
     var roomAlone: RemainingCapacity? {
         takesOffers && utilization.reserves ? Capacity.roomAlone(slots, utilization) : nil
     }
@@ -106,12 +109,12 @@ public struct AgentState: Entity, Equatable {
             followUtilization()
         case .presenceChanged(let presence, let onQueue):
             if onQueue && (!self.onQueue || notResponding) { (idleSince, idleFromInbound) = (time, time) }
-            // Before the first interaction every clock counts from the first time on queue.
+            // Before the first interaction, every idle clock starts when the agent first goes on queue.
             if onQueue && lastEnd == .zero { lastEnd = time }
             self.presence = presence
             self.onQueue = onQueue
             if onQueue { notResponding = false }
-            // Whoever has gone home is in no call, whatever was said.
+            // Going offline ends a direct call, even if its end was never reported.
             if presence == .offline, isInDirectCall { talk(directly: false) }
         case .awarded(let bid, let reservation):
             lastReservation = reservation
@@ -170,7 +173,7 @@ public struct AgentState: Entity, Equatable {
         sharedUtilization = Shared(utilization)
     }
 
-    /// Work begins: what may be interrupted by it is.
+    /// Interrupts the connected work that this new work is allowed to interrupt.
     private mutating func interrupt(for work: AgentSlot) {
         for index in slots.indices where slots[index].isConnected && slots[index].isInHand {
             guard slots[index].media != work.media, slots[index].ticket != work.ticket,
@@ -180,7 +183,7 @@ public struct AgentState: Entity, Equatable {
         }
     }
 
-    /// Work does not interrupt any more.
+    /// Resumes the work that this ticket interrupted.
     private mutating func resume(after ticket: Ticket) {
         for index in slots.indices where !slots[index].interruptedBy.isEmpty {
             slots[index].interruptedBy.removeAll { $0 == ticket }

@@ -1,6 +1,6 @@
 internal import Primitives
 
-/// What queues bid, what the agent says of itself, and its timers.
+/// Handles bids, announces the agent's availability, and runs its timers.
 extension AgentTurn {
     mutating func take(_ bids: [Bid], areTentative: Bool) {
         guard let first = bids.first else { return }
@@ -18,17 +18,17 @@ extension AgentTurn {
 
     private func isInHand(_ ticket: Ticket) -> Bool { state.slots.contains { $0.ticket == ticket } }
 
-    /// Those for tickets that are not in hand already, the highest first.
+    /// Sorts bids highest first, and leaves out tickets that already have a slot.
     func ranked(_ bids: [Bid]) -> [Bid] {
         bids.filter { !isInHand($0.ticket) }.sorted { ($0.rank, $0.ticket) < ($1.rank, $1.ticket) }
     }
 
-    /// The bids in hand that rank higher than a push, the best first.
+    /// The stored bids that outrank a push, best first.
     struct HigherBids {
-        /// Those that fit beside each other.
+        /// The bids that fit together.
         var bids: [Bid] = []
         var unfitting: [Bid] = []
-        /// False where they claim every slot that the push could take, or where it would keep away one that may come before it.
+        /// False if they need every slot that the push could take, or if the push would block one of them.
         var leaveRoom = true
     }
 
@@ -52,26 +52,29 @@ extension AgentTurn {
         return higher
     }
 
-    /// Whether a queue that has bid above `work` has yet to say what it has for the room that the agent has now. It bids
-    /// one medium at a time: behind an email, be it awarded or not, may stand a chat (promise 4).
+    /// Returns whether a queue that bid above `work` has yet to bid for the agent's current capacity. A queue bids one
+    /// medium at a time, so an email, awarded or not, can hide a chat (guarantee 4).
     func expectsHigherBid(than work: OfferedWork, behind higher: HigherBids) -> Bool {
         if context.hasInstantDelivery { return false }
-        // Where those that fit leave no room, the push is refused for their sake.
+        // If the fitting bids leave no capacity, they already cause the push to be refused.
         let hidesMore = (higher.unfitting + (higher.leaveRoom ? higher.bids : [])).contains { bid in
             !soft.claims(at: context.now).contains { $0.queue == bid.queue && $0.media == work.media }
         }
         return hidesMore || soft.outdatedBids(hiding: work.media, at: context.now).contains { beats($0, work) }
     }
 
-    /// Within its queue a push is the best there is.
+    /// Bids from the push's own queue never beat it, because a queue pushes its best ticket.
     private func beats(_ bid: Bid, _ work: OfferedWork) -> Bool {
         bid.queue != work.queue && (bid.rank, bid.ticket) < (work.rank, work.ticket)
     }
 
-    /// The window is over: the best bid that fits is awarded. The others stay in hand until nothing is free: when the
-    /// award comes to nothing, the next of its queue competes with them, and what is pushed meanwhile competes with them
-    /// for the slots that are left. These go by the bids of a window of their own, which their announcement opens.
-    /// - Parameter mayAsk: about tentative bids; who has just awarded in vain is fresh again whatever it does.
+    /// Ends the bid window, and awards the best bid that fits.
+    ///
+    /// The other bids stay until no capacity is left. If the award fails, the next bid of its queue competes with them.
+    /// Pushes also compete with them for the remaining slots. Those slots are awarded in a new bid window, which the
+    /// announcement of the changed capacity opens.
+    /// - Parameter mayAsk: whether to ask for firm bids if all are tentative. After a failed award that gains nothing,
+    ///   because the agent counts as newly free either way.
     mutating func awardBids(mayAsk: Bool) {
         soft.windowEnds = nil
         let capacity = capacity
@@ -79,7 +82,8 @@ extension AgentTurn {
         guard state.takesOffers, let best = context.planted == .lowestBid ? fitting.last : fitting.first else {
             return soft.forgetBids()
         }
-        // They were bid to many, and are most likely pushed by now: a queue that still has one answers with a firm bid.
+        // Tentative bids went to many agents and are probably taken. A queue that still has one replies with a firm
+        // bid.
         if mayAsk, fitting.allSatisfy(soft.isTentative) {
             soft.renewTentativeBids(at: context.now)
             return announce(to: Set(fitting.map(\.queue)).sorted())
@@ -87,20 +91,20 @@ extension AgentTurn {
         soft.drop(best)
         let room = state.room(keptFor: soft.reservation.kept)
         award(best)
-        // What weighs nothing changes nothing that the queues would hear of: the window stays open for the others.
+        // An award without weight changes no capacity and triggers no new bids, so reopen the window for the others.
         if state.room(keptFor: soft.reservation.kept) == room, !ranked(soft.bids).isEmpty {
             soft.windowEnds = context.now + context.bidWindow
         }
     }
 
-    /// Awards a bid in hand before its window is over.
+    /// Awards a stored bid before its window ends.
     mutating func awardNow(_ bid: Bid) {
         soft.drop(bid)
         award(bid)
     }
 
     mutating func award(_ bid: Bid) {
-        // As it was before this award: the queue may offer something else on the same slot.
+        // Take the snapshot before the award, because the queue may grant another ticket on the same slot.
         let (snapshot, beaten) = (nextSnapshot(to: bid.queue), beaten(by: bid))
         let reservation = state.lastReservation + 1
         log(.awarded(bid, reservation: reservation))
@@ -111,7 +115,7 @@ extension AgentTurn {
             .award(bid.ticket, reservation: reservation, media: bid.media, snapshot, beaten: beaten))
     }
 
-    /// The best of each other queue that would have fitted, and ranks lower.
+    /// Returns the rank of each other queue's best bid that would have fitted and ranks lower.
     private func beaten(by bid: Bid) -> [Rank] {
         let lower = soft.bids.filter { $0.queue != bid.queue && bid.rank < $0.rank }
         if lower.isEmpty { return [] }
@@ -140,10 +144,10 @@ extension AgentTurn {
         if soft.announceAt <= now { reannounce() }
     }
 
-    /// What a lost soft message would have said: free capacity, and whether slots in hand still stand.
+    /// Repeats the soft messages, which can be lost: the free capacity, and `status?` for reserved and connected slots.
     private mutating func reannounce() {
         soft.announceAt = context.nextAnnouncement
-        // Also that nothing is free: a queue that missed it would push to an agent who only seems free.
+        // Also announce zero capacity. A queue that missed it would push to an agent who only seems free.
         announce(to: soft.audience(state, at: context.now))
         repeatLossReports()
         for slot in state.slots {
@@ -163,7 +167,7 @@ extension AgentTurn {
         }
     }
 
-    /// - Parameter reservation: for what the agent was kept before.
+    /// - Parameter reservation: the medium reservation before this decision.
     mutating func announceIfChanged(since before: AgentState, reservation: MediumReservation) {
         let queuesChanged = state.settings.queues != before.settings.queues
         let skillsChanged = state.settings.skills != before.settings.skills
@@ -178,7 +182,8 @@ extension AgentTurn {
                 || state.idleSince != before.idleSince || state.isAvailable != before.isAvailable
                 || soft.reservation.settled?.ticket != reservation.settled?.ticket
         else { return askForMore(room) }
-        // Every queue bids anew to who can take more; what is in hand from before may long be with somebody else.
+        // Every queue bids again to an agent who gained capacity. The older bids may have gone to other agents long
+        // ago.
         if room.isMore(than: last) {
             soft.expectBids(after: ranked(soft.claims(at: context.now)), in: context)
             soft.forgetBids()
@@ -187,8 +192,8 @@ extension AgentTurn {
         soft.announceAt = context.nextAnnouncement
     }
 
-    /// Divides the agent's time anew where work has ended or its queues may be others.
-    /// - Returns: whether the queues were told something else before.
+    /// Recomputes the time shares if work has ended or the agent's queues may have changed.
+    /// - Returns: whether they differ from those last announced.
     private mutating func renewShares() -> Bool {
         let mayDiffer = events.contains { event in
             switch event {
@@ -202,7 +207,8 @@ extension AgentTurn {
         return before != nil && before != soft.shares
     }
 
-    /// A queue takes whom it gives something for busy until it hears otherwise, also who has as much room as before.
+    /// Announces the agent to each queue whose offer it just reserved. That queue treats the agent as busy until the
+    /// next snapshot, even if the capacity is unchanged.
     private mutating func askForMore(_ room: RemainingCapacity) {
         guard !room.isZero else { return }
         for case .reserved(let work, _) in events { announce(to: [work.queue]) }
@@ -212,7 +218,7 @@ extension AgentTurn {
         var snapshot = nextSnapshot()
         let shares = shares
         let awards = state.slots.count { $0.reservation != nil }
-        // Where words are instant, no two queues push at once.
+        // With instant delivery, no two queues push at the same time.
         let isShared = state.settings.queues.count > 1 && !snapshot.room.isZero && !context.hasInstantDelivery
         let sharing = isShared ? Array(state.settings.queues.prefix(ProtocolLimits.sharedQueues)) : []
         for queue in queues {

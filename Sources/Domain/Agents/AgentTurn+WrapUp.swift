@@ -1,18 +1,19 @@
 internal import Primitives
 
-/// After-contact work: the agent's own time (routing-semantics 5).
+/// After-contact work. Its end is the agent's own decision (routing-semantics 5).
 extension AgentTurn {
     func wrapUp(_ work: OfferedWork) -> AgentEvent.WrapUp? {
         switch work.afterContactWork {
         case .none, .optional, .agentRequested: nil
-        // Nobody is there to give a code.
+        // The agent is gone and cannot give a code.
         case _ where state.connectionState.isGone: AgentEvent.WrapUp(until: context.now)
         case .mandatory: AgentEvent.WrapUp(until: nil)
         case .mandatoryTimed(let length, _): AgentEvent.WrapUp(until: context.now + length)
         }
     }
 
-    /// The agent asks for it during the contact. Where that is over, nobody waits for a code.
+    /// Records the agent's request for after-contact work. If the contact is over, tells the conversation not to wait
+    /// for a code.
     mutating func wrapUpRequested(_ ticket: Ticket, _ attempt: UInt32) {
         guard let (_, work) = state.slot(ticket, attempt: attempt) else {
             let tooLate = ConversationCommand.wrapUpTimedOut(ticket, attempt: attempt, code: nil)
@@ -21,9 +22,9 @@ extension AgentTurn {
         if work.afterContactWork != work.afterContactWork.requested { log(.wrapUpRequested(ticket, attempt: attempt)) }
     }
 
-    /// The code is set, which also says that the contact is over: the queue's `free(end)` may come later.
+    /// Handles a wrap-up code, which implies that the contact is over. The queue's `free(end)` may arrive later.
     mutating func wrappedUp(_ ticket: Ticket, _ attempt: UInt32, _ code: String) {
-        // So may its word that the offer was accepted, of which the desktop has to hear.
+        // The queue's `connected` may also be late, and the desktop must learn that the offer was accepted.
         connected(ticket, attempt)
         if let (slot, work) = state.slot(ticket, attempt: attempt) {
             guard let length = work.afterContactWork.fixedTime, !state.connectionState.isGone else {
@@ -41,13 +42,13 @@ extension AgentTurn {
                 log(.wrapUpEnded(ticket, attempt: attempt))
                 continue
             }
-            // The time goes on without a code to wait for.
+            // The fixed time continues, but no code is owed any more.
             reportTimes(slot, work, code, at: until)
             log(.wrapUpWaived(ticket, attempt: attempt))
         }
     }
 
-    /// Nobody gave a code in time: the queue's own is set.
+    /// Ends after-contact work that has timed out. If a code is still owed, the queue's default code is set.
     mutating func endWrapUp(_ work: OfferedWork) {
         defer { log(.wrapUpEnded(work.ticket, attempt: work.attempt)) }
         guard work.afterContactWork.owesCode else { return }
@@ -59,8 +60,9 @@ extension AgentTurn {
         outgoing.append(.logged(timedOut, to: work.ticket.conversation.key))
     }
 
-    /// Asks whether the conversations whose codes take long are still there. The agent has heard of them from their queues:
-    /// if its shard never knew a conversation's log, it takes the next one for the first, and learns of no recovery.
+    /// Queries whether the conversations with overdue codes still exist. The agent knows them only through their
+    /// queues. If its shard never saw a conversation shard's log, it mistakes the recovered log for the first one, and
+    /// is not notified of the recovery.
     mutating func askForCodes() {
         let overdue = state.slots.filter { slot in soft.codeQueryDue(slot).map { $0 <= context.now } ?? false }
         if overdue.isEmpty { return }
@@ -71,18 +73,19 @@ extension AgentTurn {
         }
     }
 
-    /// The conversation is lost: its code will never come.
+    /// Ends the after-contact work of a lost conversation, whose code will never come.
     mutating func dropWrapUp(_ slot: AgentSlot) {
         guard case .wrapUp(let work, _) = slot.state else { return }
         if work.afterContactWork.owesCode { reportTimes(slot, work) }
         log(.wrapUpEnded(work.ticket, attempt: work.attempt))
     }
 
-    /// The agent is done with it, after-contact work included: what the queue counts. Who was connected for no time has none.
+    /// Sends the times of a finished interaction, including after-contact work, to its queue for the statistics. Work
+    /// that was never connected has zero times.
     ///
     /// - Parameters:
-    ///   - code: what it is about. Where the queue asks for none, the conversation tells it.
-    ///   - end: of the after-contact work; nil: now.
+    ///   - code: the wrap-up code. If the queue requires none, the conversation reports it instead.
+    ///   - end: the end of the after-contact work; nil for now.
     mutating func reportTimes(_ slot: AgentSlot, _ work: OfferedWork, _ code: String? = nil, at end: Instant? = nil) {
         guard !work.isOwn else { return }
         let times = slot.times(at: end ?? context.now) ?? ContactTimes(talk: .zero)

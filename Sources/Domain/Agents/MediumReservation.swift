@@ -1,28 +1,29 @@
 internal import Primitives
 
-/// Whether an agent is kept for a medium (routing-semantics 1, `reserveAfterSeconds`): when the first interaction that it could
-/// take were it free of other media has waited for long enough, it takes nothing of another medium until it has that, whatever
-/// comes in front of it.
+/// Reserves an agent for one medium (routing-semantics 1, `reserveAfterSeconds`).
+///
+/// Consider the best interaction that the agent could take if it had no work of other media. Once that has waited long
+/// enough, the agent takes no other medium until it gets that interaction, even if higher-ranked work arrives.
 struct MediumReservation: Sendable, Equatable {
-    /// For what; nil: the agent takes anything.
+    /// The ticket that the agent is reserved for. Nil if the agent takes anything.
     private(set) var bid: Bid?
     var kept: MediaType? { bid?.media }
-    /// Since when it is kept for that.
+    /// When the reservation for that ticket began.
     private var since = Instant.zero
-    /// The same once all queues have had the time to say what they have. Only then its own queue hears of it, and stays with it:
-    /// before, two words under way could each call forth the other for ever.
+    /// The same ticket, once all queues have had time to send their prospects. Only then is its queue notified, and
+    /// keeps that ticket as its prospect. Any earlier, two messages in flight could trigger each other for ever.
     private(set) var settled: Bid?
-    /// When it begins, or is settled, as far as is known.
+    /// When a reservation next begins or settles, as far as is known.
     private(set) var next: Instant?
     private var prospects: [QueueID: Entry] = [:]
 
-    /// What a queue last said, and until when that counts.
+    /// A queue's last prospect, and its expiry.
     private struct Entry: Equatable {
         let prospect: Prospect
         let until: Instant
     }
 
-    /// A queue says it again with each word of the agent.
+    /// A queue repeats its prospect in reply to each announcement of the agent.
     private static let validity = ProtocolTiming.reannouncement * 3
 
     mutating func record(_ prospect: Prospect?, of queue: QueueID, in context: DecisionContext) {
@@ -30,17 +31,19 @@ struct MediumReservation: Sendable, Equatable {
         prospects[queue] = prospect.map { Entry(prospect: $0, until: until) }
     }
 
-    /// The agent has more or less in hand than the queues knew, and hears from them again; what it is kept for stays.
+    /// Drops the prospects after the agent's work has changed, because the queues will send new ones. The prospect of a
+    /// settled reservation stays.
     mutating func forgetProspects(in context: DecisionContext) {
         if prospects.isEmpty { return }
         let queue = isOld(in: context) ? bid?.queue : nil
         prospects = prospects.filter { $0.key == queue }
     }
 
-    /// Whether all queues have had the time to say what they have.
+    /// Returns whether all queues have had time to send their prospects.
     private func isOld(in context: DecisionContext) -> Bool { since + context.bidWindow < context.now }
 
-    /// Looks at the clock. The moment itself still belongs to what else happens in it.
+    /// Updates the reservation for the current time. It begins just after its deadline, so that other events of that
+    /// instant come first.
     mutating func follow(_ utilization: Utilization, in context: DecisionContext) {
         next = nil
         let last = bid
@@ -48,7 +51,7 @@ struct MediumReservation: Sendable, Equatable {
         if prospects.isEmpty { return }
         let now = context.now
         prospects = prospects.filter { $0.value.until > now }
-        // Its queue tells of nothing else while that waits; it may have become a callback.
+        // The queue sends no other prospect while this ticket waits, but the ticket may have become a callback.
         if let last, isOld(in: context), let current = prospects[last.queue]?.prospect.bid,
             current.ticket == last.ticket, utilization[current.media].reserveAfter != nil
         {

@@ -30,7 +30,8 @@ extension AgentState {
 }
 
 extension AgentTurn {
-    /// Publishes the agent's whole status if this decision changed it. Such a decision is logged anyway, so this adds no commit.
+    /// Publishes the agent's whole status if this decision changed it. Such a decision is logged anyway, so this adds
+    /// no commit.
     mutating func publishStatus(changedFrom old: AgentState) {
         guard !events.isEmpty, context.publishesEvents, context.format >= .v24 else { return }
         let (status, isBusy) = (state.routingStatus, state.isOccupied)

@@ -12,7 +12,7 @@ struct ArrivalRates: Sendable, Equatable {
         var count: Int { current + previous }
     }
 
-    /// A further class counts with the nearest priority of the same skills and medium, or not at all.
+    /// Beyond this limit, an arrival is counted under the nearest priority with the same skills and medium, if any.
     private static let classLimit = 32
     /// A short burst after the start would otherwise look like a high rate.
     private static let shortestWindow = TimeSpan.seconds(300)

@@ -1,25 +1,25 @@
 internal import PhoneNumbers
 internal import Primitives
 
-/// Which conversation a queue calls at a number: one at a time (routing-semantics 8).
+/// Allows a queue only one open callback for each phone number (routing-semantics 8).
 struct NumberClaims: Sendable, Equatable, WireValue {
     private struct Claim: Sendable, Equatable {
         let conversation: ConversationID
         let since: Instant
-        /// Its conversation has been here: it stands as long as that is.
+        /// The conversation has reached the queue. The claim then lasts as long as it has a ticket there.
         var isFulfilled = false
     }
 
     private var claims: [String: Claim] = [:]
     private var numbers: [ConversationID: String] = [:]
 
-    /// How long a claim waits for its conversation.
+    /// How long a claim lasts if its conversation does not reach the queue.
     private static let timeout = TimeSpan.seconds(60)
     private static let smallest = 64
 
     init() {}
 
-    /// Who has the number, unless that is over.
+    /// Returns the conversation that has a valid claim on the number.
     func holder(of number: String, at now: Instant, isHere: (ConversationID) -> Bool) -> ConversationID? {
         claims[number].flatMap { Self.isValid($0, at: now, isHere) ? $0.conversation : nil }
     }
@@ -37,7 +37,7 @@ struct NumberClaims: Sendable, Equatable, WireValue {
     mutating func claim(
         _ number: String, for conversation: ConversationID, at time: Instant, isHere: (ConversationID) -> Bool
     ) {
-        // At each doubling those that are over are forgotten.
+        // Purge the expired claims whenever the count reaches a power of two.
         if claims.count >= Self.smallest, claims.count.nonzeroBitCount == 1 {
             for (number, claim) in claims where !Self.isValid(claim, at: time, isHere) { remove(number) }
         }
@@ -46,7 +46,7 @@ struct NumberClaims: Sendable, Equatable, WireValue {
         enter(number, Claim(conversation: conversation, since: time, isFulfilled: isHere(conversation)))
     }
 
-    /// It has left: whoever comes back claims its number again.
+    /// Drops the claim of a conversation that has left the queue. It must claim the number again if it returns.
     mutating func release(_ conversation: ConversationID) {
         if let number = numbers[conversation] { remove(number) }
     }

@@ -11,7 +11,7 @@ struct OtherQueues: Sendable, Equatable {
     private var requestedAt: [QueueID: Instant] = [:]
 
     private static let freshness = TimeSpan.seconds(1)
-    /// Who has not answered by then is unknown.
+    /// After this time without a reply, a queue's metrics count as unknown.
     static let timeout = TimeSpan.seconds(2)
 
     mutating func record(_ metrics: QueueMetrics, of queue: QueueID, at now: Instant) {
@@ -19,7 +19,7 @@ struct OtherQueues: Sendable, Equatable {
         requestedAt[queue] = nil
     }
 
-    /// nil: it has to be asked, or is being asked.
+    /// Returns nil if the metrics must be requested, or a request is in flight.
     mutating func metrics(of queue: QueueID, in context: DecisionContext) -> QueueMetrics? {
         let freshness = context.hasInstantDelivery ? TimeSpan.zero : Self.freshness
         if let entry = entries[queue], entry.received + freshness >= context.now { return entry.metrics }
@@ -28,10 +28,10 @@ struct OtherQueues: Sendable, Equatable {
         return QueueMetrics()
     }
 
-    /// Whether an answer may still come.
+    /// Returns whether a reply can still arrive.
     func hasPendingRequests(at now: Instant) -> Bool { requestedAt.values.contains { $0 + Self.timeout > now } }
 
-    /// False where that is done already.
+    /// Records a request. Returns false if one is already in flight.
     mutating func beginRequest(_ queue: QueueID, at now: Instant) -> Bool {
         guard requestedAt[queue] == nil else { return false }
         requestedAt[queue] = now

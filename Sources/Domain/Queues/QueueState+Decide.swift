@@ -1,7 +1,7 @@
 public import Primitives
 
 extension QueueState {
-    /// One row of the queue's table in offer-protocol section 2 for each command.
+    /// Decides a command. Each command is one row of the queue's table in offer-protocol section 2.
     public func decide(
         _ command: QueueCommand, soft: inout QueueView, in context: inout DecisionContext
     ) -> Decision<QueueState> {
@@ -14,7 +14,7 @@ extension QueueState {
     public mutating func decideInPlace(
         _ command: QueueCommand, soft: inout QueueView, in context: inout DecisionContext
     ) -> Decision<QueueState> {
-        // The turn then holds the only references, so that nothing it changes is copied.
+        // The turn then holds the only references, so its changes cause no copy-on-write.
         var turn = QueueTurn(consume self, view: consume soft, context: context)
         turn.askMembersOnce()
         let reply = turn.take(command)
@@ -27,7 +27,7 @@ extension QueueState {
     }
 }
 
-/// One decision of a queue while it is being made: the state with its events so far, and what follows.
+/// One decision of a queue in progress: the state with the events so far applied, and the messages to send.
 struct QueueTurn {
     private(set) var state: QueueState
     var view: QueueView
@@ -35,7 +35,7 @@ struct QueueTurn {
     var events: [QueueEvent] = []
     var outgoing: [Outgoing] = []
     var notices: [Notice] = []
-    /// Agents who have just got free, and were all that a ticket found.
+    /// Newly free agents who were a ticket's only candidates. They receive bids at the end of the turn.
     var awaited: Set<AgentID> = []
 
     init(_ state: QueueState, view: QueueView, context: DecisionContext) {
@@ -56,7 +56,7 @@ struct QueueTurn {
         askOutsiders()
     }
 
-    /// Asks these agents how they are.
+    /// Asks these agents to announce their availability.
     mutating func ask(_ agents: [AgentID]) {
         for agent in agents { outgoing.append(.soft(AgentCommand.announce(state.id), to: agent.key)) }
     }
@@ -114,8 +114,8 @@ struct QueueTurn {
     private mutating func enqueue(_ entry: Enqueue) {
         for old in state.tickets(of: entry.ticket.conversation) {
             guard old.ticket < entry.ticket else { return }
-            // Beside a consult the conversation has its owner here. Else only a forced recovery can leave an older
-            // ticket: it is over, and its conversation knows.
+            // A consult's ticket coexists with the owner's. Any other older ticket was left by a forced recovery, and
+            // its conversation already knows that it is over.
             if entry.role == .owner { close(old, lost: true, notifiesConversation: false) }
         }
         let sequence = state.lastSequence + 1
@@ -142,7 +142,7 @@ struct QueueTurn {
     }
 
     private mutating func withdraw(_ ticket: Ticket, _ kind: WithdrawKind) {
-        // Unknown only after a forced recovery: the answer is then under way or no longer wanted.
+        // A ticket is unknown only after a forced recovery. The reply is then in flight or no longer needed.
         guard let queued = state.tickets[ticket] else { return }
         if queued.isConnected, kind == .move { return send(to: ticket.conversation, .tooLate(ticket)) }
         let closing: QueueEvent.Closing =
@@ -154,15 +154,15 @@ struct QueueTurn {
         close(queued, closing, isCalledOff: kind == .callOff)
     }
 
-    /// What is with an agent may come back, and asks this then.
+    /// Changes a ticket's routing request. A ticket that is with an agent uses the new request if it returns.
     private mutating func change(_ ticket: Ticket, _ routing: RoutingRequest, callsBack number: String?) {
         guard let queued = state.tickets[ticket] else { return }
         let routing = queued.keepingHours(in: routing)
         guard queued.routing != routing || number != nil && queued.media != .callback else { return }
         if let number, queued.media != .callback {
-            // Who asked for the call was told before that it may be.
+            // A number that the customer requested has been checked already. One from an overflow has not.
             let isAllowed = queued.progress.stage != .leaving || state.settings.callback.allows(number)
-            // One call for each number is enough.
+            // Each number has at most one open callback.
             guard isAllowed, claim(number, for: ticket.conversation) == .done else {
                 return send(to: ticket.conversation, .leaveQueue(ticket, .noCall))
             }
@@ -177,7 +177,8 @@ struct QueueTurn {
         push(ticket)
     }
 
-    /// Back to its rank, and nobody is to blame (routing-semantics 5, `connectFailed`); a callback waits for its next call.
+    /// Returns a ticket to its rank without penalty (routing-semantics 5, `connectFailed`), or schedules the next call
+    /// of a callback.
     private mutating func failed(_ ticket: Ticket, _ attempt: UInt32, _ retryAt: Instant?) {
         guard let queued = state.tickets[ticket], case .connected(let current, _) = queued.state,
             current.number == attempt
@@ -191,14 +192,14 @@ struct QueueTurn {
         putBack(ticket, .withdrawn, excludedUntil: context.now + Exclusions.length)
     }
 
-    /// The ticket is over: the agent's slot is freed and the conversation told.
+    /// Closes the ticket, frees the agent's slot and notifies the conversation.
     mutating func close(
         _ queued: QueuedTicket, _ closing: QueueEvent.Closing = .over, lost: Bool = false, isCalledOff: Bool = false,
         notifiesConversation: Bool = true
     ) {
         let wasConnected = queued.isConnected
         if let attempt = queued.attempt {
-            // A lost conversation takes no code any more, so no after-contact work is due either.
+            // A lost conversation cannot accept a wrap-up code, so no after-contact work is due.
             send(
                 to: attempt.agent,
                 .free(queued.ticket, attempt: attempt.number, wasConnected && !lost && !isCalledOff ? .end : .off))
@@ -246,12 +247,12 @@ struct QueueTurn {
 
     private mutating func refused(_ ticket: Ticket, _ attempt: UInt32, _ snapshot: AgentSnapshot) {
         if isRelevant(snapshot.agent) { _ = record(snapshot) }
-        // It may still have room for work of other kinds.
+        // If a lack of capacity explains the refusal, the agent may still take other kinds of work.
         if !isFull(snapshot.agent, for: ticket) { view.drop(snapshot.agent) }
         if isOffered(ticket, attempt, snapshot.agent) { putBack(ticket, .withdrawn) }
     }
 
-    /// Whether the agent's last word says why it cannot take this.
+    /// Returns whether the agent's last snapshot shows no capacity for this ticket.
     private func isFull(_ agent: AgentID, for ticket: Ticket) -> Bool {
         guard let snapshot = view.free[agent], let queued = state.tickets[ticket] else { return false }
         return snapshot.room.free(queued.media, queued.label) == 0
@@ -272,7 +273,7 @@ struct QueueTurn {
         send(to: snapshot.agent, .gone(reservation: reservation, queue: state.id, next: next))
     }
 
-    /// Whether the agent now stands in the view.
+    /// Records the snapshot, and returns whether the agent is now a candidate.
     private mutating func record(_ snapshot: AgentSnapshot) -> Bool {
         let isMember = state.roster.members[snapshot.agent] != nil
         return view.record(snapshot, isMember: isMember, window: context.bidWindow, at: context.now)
@@ -287,7 +288,7 @@ struct QueueTurn {
         guard isRelevant(snapshot.agent) else {
             return view.listen(to: view.outsiders.subtracting([snapshot.agent]), besides: state.roster.agents)
         }
-        // Where the timer is late, all who ask would be bid firmly what is about to be pushed.
+        // Run a late timer first. Otherwise every announcing agent gets a firm bid for a ticket about to be pushed.
         if let retryAt = view.retryAt, retryAt <= context.now, view.tentativeBids[snapshot.agent] != nil { due() }
         let isFree = record(snapshot)
         sendProspect(to: snapshot.agent, again: true)
@@ -310,13 +311,13 @@ struct QueueTurn {
         outgoing.append(.confirmed(AgentCommand.statusAnswer(ticket, attempt: attempt, answer), to: agent.key))
     }
 
-    /// Why an attempt that is no longer current was freed, as far as it is still known.
+    /// Returns why a past attempt was freed, as far as the queue still knows.
     private func freeReason(_ queued: QueuedTicket?, _ attempt: UInt32, _ agent: AgentID) -> FreeReason {
         let finished = queued?.finished.last { $0.attempt == attempt && $0.agent == agent }
         return switch finished?.outcome {
         case .unanswered: .rona
         case .declined: .declined
-        // The ticket is still here: its customer was called in vain.
+        // The ticket still exists, so this was a callback that did not reach the customer.
         case .completed: .notReached
         case .withdrawn where finished?.connected != nil: .failed
         case .withdrawn, nil: .off
@@ -335,11 +336,11 @@ struct QueueTurn {
         view.follow(state.roster)
         ask(agents.subtracting(known).sorted())
         withdrawOffers(from: known.subtracting(agents))
-        // What waits may find other agents by the new rules.
+        // Under the new rules, waiting tickets may match other agents.
         if state.waitingCount > 0 { view.retryAt = context.now }
     }
 
-    /// Who is no member any more loses what rings; connected work stays (routing-semantics 5).
+    /// Withdraws the open offers of removed members. Their connected work stays (routing-semantics 5).
     private mutating func withdrawOffers(from removed: Set<AgentID>) {
         guard !removed.isEmpty else { return }
         let losing = state.offered().filter { queued in
@@ -352,7 +353,7 @@ struct QueueTurn {
         }
     }
 
-    /// Another shard lost what it held: its conversations and slots are gone (docs/models/recovery.md).
+    /// Handles a shard that lost its state, and with it its conversations and slots (docs/models/recovery.md).
     private mutating func recovered(_ shard: ShardID) {
         let count = context.shardCount
         view.forget { $0.entity.shard(of: count) == shard }
@@ -364,7 +365,7 @@ struct QueueTurn {
                 if queued.isConnected { close(queued, lost: true) } else { returning.append(queued) }
             }
         }
-        // After all closes, so that nobody is given what is over; by rank, so that nobody is passed.
+        // Close first, so that no closed ticket is offered. Then go by rank, so that no ticket is overtaken.
         for queued in returning.sorted(by: { $0.rank < $1.rank }) { putBack(queued.ticket, .withdrawn) }
     }
 
@@ -373,7 +374,7 @@ struct QueueTurn {
         return left.rank < right.rank
     }
 
-    // MARK: words
+    // MARK: messages
 
     func isOffered(_ ticket: Ticket, _ attempt: UInt32, _ agent: AgentID) -> Bool {
         guard let queued = state.tickets[ticket] else { return false }

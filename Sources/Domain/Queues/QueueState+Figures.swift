@@ -1,14 +1,14 @@
 internal import Primitives
 
 extension QueueState {
-    /// Counts what an event means for the figures; the state is still as it was before.
+    /// Updates the statistics for an event. Call it before the event is applied.
     mutating func count(_ event: QueueEvent, at time: Instant) {
         switch event {
         case .enqueued(let entry, let waitingSince, _):
             guard entry.isOffered, !entry.isAhead(of: time, waitingSince) else { return }
             figures.count(entry.media, entry.routing.skills.map(\.skill), at: time) { $0.offered += 1 }
         case .timePassed(let ticket):
-            // A callback comes into the line; one that was called in vain has been there before.
+            // A callback becomes due. A retry was already counted as offered.
             guard let queued = tickets[ticket], queued.state == .scheduled, queued.lastAttempt == 0 else { return }
             count(queued, at: time) { $0.offered += 1 }
         case .connected(let ticket):
@@ -31,7 +31,7 @@ extension QueueState {
         case .postponed(let ticket, _):
             guard let queued = tickets[ticket], case .connected(_, let since) = queued.state else { return }
             if queued.isCounted { return uncountAnswer(queued, since) }
-            // The agent who began it answered nobody. Now it is for all.
+            // An agent began this call, so it was never counted. From now on it is offered like any callback.
             count(queued, at: time) { $0.offered += 1 }
         case .flowedOut(let ticket):
             if let queued = tickets[ticket] { count(queued, at: time) { $0.flowOuts += 1 } }
@@ -58,13 +58,13 @@ extension QueueState {
         figures.count(queued.rankedMedia, queued.routing.skills.map(\.skill), at: time, change)
     }
 
-    /// How long it has waited in this queue, and whether that is within the service level.
+    /// Returns the ticket's wait in this queue, and whether it met the service level.
     private func answer(_ queued: QueuedTicket, at time: Instant) -> (wait: TimeSpan, isInTime: Bool) {
         let wait = time - queued.entered
         return (wait, settings.answerTime(of: queued.rankedMedia).map { wait <= $0 } ?? false)
     }
 
-    /// The agent had accepted, but nobody was joined.
+    /// Takes back an answer: the agent accepted, but the customer was never connected.
     private mutating func uncountAnswer(_ queued: QueuedTicket, _ since: Instant) {
         let (wait, isInTime) = answer(queued, at: since)
         count(queued, at: since) { counts in
@@ -79,7 +79,7 @@ extension QueueState {
         case .over: break
         case .transferred: if queued.isConnected { count(queued, at: time) { $0.transfers += 1 } }
         case .abandoned:
-            // What the queue has let go of counts there, and whom somebody answered did not give up.
+            // A connected ticket is no abandon, and a leaving ticket counts as a flow-out.
             guard !queued.isConnected, queued.progress.stage != .leaving else { return }
             let wait = time - queued.entered
             if let estimate = queued.waitEstimate { figures.ended(estimate, queued.media, after: wait) }
@@ -93,6 +93,6 @@ extension QueueState {
 }
 
 extension QueuedTicket {
-    /// Whether a customer waits, or waited, in the line with it.
+    /// Whether the ticket represents a customer who waits, or waited, in the waiting list.
     var isCounted: Bool { role == .owner && assignment == nil }
 }

@@ -1,14 +1,15 @@
 public import Primitives
 
 extension QueueState {
-    /// The newest version of the state's form.
+    /// The newest version of the state's encoding.
     static let stateVersion: UInt8 = 1
-    /// Tickets in one piece of a large state. A change alters the hashes that replicas compare, and needs a new format.
+    /// The number of tickets in one piece of a large state. Changing it alters the hashes that replicas compare, and so
+    /// needs a new format.
     private static let pieceSize = 1_024
 
-    /// Version 1: the settings, the last sequence number, the tickets in order, a reranking under way, since when
-    /// the first is first, the figures, the numbers to call. Ranks follow from the settings, and the line and the timers from the
-    /// tickets; none of them is written.
+    /// Version 1 holds the settings, the last sequence number, the tickets in order, any reranking in progress,
+    /// `firstSince`, the statistics and the number claims. Ranks are derived from the settings, and the waiting list
+    /// and timers from the tickets, so none of them is written.
     public func encodeState(into writer: inout ByteWriter) {
         encodeHead(into: &writer)
         for queued in tickets.values { queued.encodeState(into: &writer) }
@@ -73,10 +74,10 @@ extension QueueState {
 }
 
 extension QueuedTicket {
-    /// Bytes of the shortest form, which bound the count of tickets.
+    /// The fewest bytes that a ticket takes. The decoder uses it to bound the number of tickets.
     fileprivate static let minimumEncodedSize = 20
 
-    /// Times are distances from `waitingSince`.
+    /// Times are written as offsets from `waitingSince`.
     fileprivate func encodeState(into writer: inout ByteWriter) {
         writer.write(ticket)
         writer.write(rankedMedia)

@@ -1,10 +1,12 @@
 public import Primitives
 
-/// A queue as a value: it alone decides everything about an offer (offer-protocol section 2, "Queue").
+/// The replicated state of a queue. Only the queue decides the outcome of an offer (offer-protocol section 2, "Queue").
 ///
-/// Invariants: a conversation has at most one ticket of its own here; `line` holds exactly the waiting tickets, by rank, but for
-/// those that are given to one agent alone; an
-/// attempt number is never used twice for a ticket; a ticket in `held` or `alerting` has a timer.
+/// Invariants:
+/// - A conversation has at most one owner's ticket here.
+/// - `line` holds exactly the waiting tickets, by rank, except those assigned to one agent.
+/// - A ticket never reuses an attempt number.
+/// - A ticket in `held` or `alerting` has a timer.
 public struct QueueState: Entity, Equatable {
     public typealias Command = QueueCommand
     public typealias Event = QueueEvent
@@ -15,26 +17,27 @@ public struct QueueState: Entity, Equatable {
     public static func recoveredCommand(_ shard: ShardID) -> QueueCommand { .recovered(shard) }
     public static func freshSoft() -> QueueView { QueueView() }
 
-    /// How long an agent's answer to `reserve` or `granted` is waited for (offer-protocol section 4).
+    /// How long the queue waits for an agent's reply to `reserve` or `granted` (offer-protocol section 4).
     public static let answerTime = TimeSpan.seconds(2)
-    /// Who is offered so soon counts as one that had not to wait, as far as told waits are held against real ones.
+    /// A ticket that is offered within this time did not really wait, and is left out of the estimates' calibration.
     private static let negligibleWait = TimeSpan.seconds(1)
-    /// Timers handled by one decision; the rest follow at once.
+    /// The most timers that one decision handles. Further decisions handle the rest at once.
     static let timersPerDecision = 64
-    /// Waiting tickets looked at when fresh agents may be pushed to; those behind find theirs by its next word.
+    /// The most waiting tickets that one decision retries when bid windows end. Later tickets are matched when an agent
+    /// next announces itself.
     static let retriesPerDecision = 256
 
     public let id: QueueID
     private var shared = Shared(QueueSettings())
-    /// Those in force: their rules of rank are the earlier ones until all tickets are ranked by the new.
+    /// The settings in force. During a reranking they still have the old rank rules.
     public var settings: QueueSettings { _read { yield shared.value } }
     @Boxed public internal(set) var figures = QueueFigures()
     public private(set) var tickets = TicketTable()
     private(set) var numbers = NumberClaims()
     private(set) var line = WaitingLine()
-    /// Who stands first in the line.
+    /// The first ticket in the waiting list.
     private var first: TicketKey?
-    /// Since when that is so.
+    /// When that ticket became the first.
     private(set) var firstSince = Instant.zero
     private var sharedRoster = Shared(Roster())
     var roster: Roster { _read { yield sharedRoster.value } }
@@ -44,8 +47,8 @@ public struct QueueState: Entity, Equatable {
 
     public init(key: String) { id = QueueID(key) }
 
-    /// A queue with these tickets. The line and the timers are built from them: exactly those that the events left
-    /// behind, since a timer is always the end of what its ticket stands in.
+    /// Restores a queue from its tickets. The rebuilt waiting list and timers equal those that applying the events
+    /// produced, because a ticket's timer follows from its state alone.
     init(
         key: String, settings: QueueSettings, tickets: TicketTable, lastSequence: UInt64,
         firstSince: Instant, figures: QueueFigures, numbers: NumberClaims, reranking: Reranking?
@@ -70,7 +73,7 @@ public struct QueueState: Entity, Equatable {
             Instant.earlier(timers.earliest, soft.retryAt), Instant.earlier(soft.askAt, reranking?.value.due))
     }
 
-    /// What this conversation has here, oldest first: its own ticket, and those for whom else it wants.
+    /// Returns a conversation's tickets, oldest first: its own, and those of further participants.
     public func tickets(of conversation: ConversationID) -> [QueuedTicket] {
         var found: [QueuedTicket] = []
         tickets.forEach(of: conversation) { queued in
@@ -84,7 +87,7 @@ public struct QueueState: Entity, Equatable {
         !tickets(of: conversation).isEmpty
     }
 
-    /// Tickets whose timer has run out.
+    /// Returns the tickets whose timer has expired.
     func expired(at now: Instant) -> [Ticket] {
         timers.due(at: now, limit: Self.timersPerDecision).compactMap { tickets[$0]?.ticket }
     }
@@ -94,13 +97,13 @@ public struct QueueState: Entity, Equatable {
         timers.due(at: time, limit: .max).compactMap { key in tickets[key].flatMap { $0.offered == nil ? nil : $0 } }
     }
 
-    /// The first `limit` of the line.
+    /// Returns the first `limit` tickets of the waiting list.
     func firstWaiting(_ limit: Int) -> [QueuedTicket] { line.all.prefix(limit).compactMap { tickets[$0.value] } }
 
-    /// How many tickets wait.
+    /// The number of waiting tickets.
     public var waitingCount: Int { line.all.count }
 
-    /// The place in line, from 1; nil when it does not wait.
+    /// Returns the ticket's position in the waiting list, from 1, or nil if it is not waiting.
     public func position(of ticket: Ticket) -> Int? {
         guard let queued = tickets[ticket], queued.isInLine else { return nil }
         return line.all.place(of: queued.lineKey) + 1
@@ -133,7 +136,7 @@ public struct QueueState: Entity, Equatable {
         case .held(let ticket, let agent, let number, let nonce, let answerBy, let receipt, let approach):
             change(ticket) { queued in
                 queued.lastAttempt = number
-                // An agent was on the way: nobody was told anything.
+                // An agent was about to become free, so the estimate is not used for calibration.
                 if time - queued.entered < Self.negligibleWait { queued.waitEstimate = nil }
                 let attempt = QueuedTicket.Attempt(
                     number: number, agent: agent, nonce: nonce, offered: time, approach: approach, receipt: receipt)
@@ -183,10 +186,10 @@ public struct QueueState: Entity, Equatable {
                 if callsBack {
                     queued.callBack()
                     queued.waitEstimate = nil
-                    // Whether it may be called now.
+                    // Check whether the callable hours allow the call now.
                     queued.pass(to: time + .microseconds(-1), settings, roster)
                 }
-                // It was on its way out, and stays for a call unless its conversation moves it.
+                // A leaving ticket stays as a callback, unless its conversation moves it.
                 if callsBack, queued.progress.stage == .leaving {
                     queued.beginStages(at: time, settings)
                 }
@@ -196,7 +199,7 @@ public struct QueueState: Entity, Equatable {
             change(ticket) { queued in
                 guard var attempt = queued.offered else { return }
                 queued.waitEstimate = nil
-                // The conversation has them from now on.
+                // The conversation stores the receipts from now on.
                 attempt.receipt = nil
                 for place in queued.finished.indices { queued.finished[place].receipt = nil }
                 queued.state = .connected(attempt, since: time)
@@ -230,7 +233,7 @@ public struct QueueState: Entity, Equatable {
         }
     }
 
-    /// The first that claims a number has it.
+    /// Claims a number unless another conversation holds it.
     private mutating func claim(_ number: String, for conversation: ConversationID, at time: Instant) {
         let before = self
         let holder = numbers.holder(of: number, at: time) { before.isHere($0) }
@@ -238,7 +241,7 @@ public struct QueueState: Entity, Equatable {
         numbers.claim(number, for: conversation, at: time) { before.isHere($0) }
     }
 
-    /// Changes a ticket; its place in the line and its timer follow from what it is then.
+    /// Changes a ticket, and updates its entry in the waiting list and its timer.
     private mutating func change(_ ticket: Ticket, _ body: (inout QueuedTicket) -> Void) {
         guard let before = tickets[ticket] else { return }
         var after = before
@@ -253,16 +256,16 @@ public struct QueueState: Entity, Equatable {
         }
     }
 
-    /// Changes the reranking, if one is under way.
+    /// Changes the reranking, if one is in progress.
     private mutating func changeReranking(_ body: (inout Reranking) -> Void) {
         guard var changed = reranking?.value else { return }
-        // Its trees have one owner then, and are not copied.
+        // Drop the second reference, so that changing the trees does not copy them.
         reranking = nil
         body(&changed)
         if !changed.isOver(under: settings.rank) { reranking = Shared(changed) }
     }
 
-    /// One slice; with the last, tickets, line and rules are replaced together.
+    /// Runs one slice. The last slice replaces the tickets, the waiting list and the rank rules together.
     private mutating func rerank(_ count: Int, at time: Instant) {
         guard var changed = reranking?.value else { return }
         reranking = nil
@@ -285,7 +288,7 @@ public struct QueueState: Entity, Equatable {
             || roster.delays != known.delays
         guard isForAll || roster != known else { return }
         let roster = roster
-        // The queue's own stage asks who belongs to it only when it looks for somebody.
+        // Tickets in the queue's own stage read the roster only during matching, so a change of members skips them.
         for ticket in isForAll ? tickets.keys : tickets.aimed.map(\.ticket) {
             change(ticket) { $0.follow(settings, roster) }
         }

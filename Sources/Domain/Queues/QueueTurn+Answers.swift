@@ -1,6 +1,6 @@
 internal import Primitives
 
-/// What agents answer to their offers.
+/// Handles accepts, declines and assignments.
 extension QueueTurn {
     mutating func accept(_ offer: OfferID, _ agent: AgentID) -> QueueReply {
         guard offer.queue == state.id, let queued = state.tickets[offer.ticket], let attempt = queued.attempt,
@@ -13,7 +13,7 @@ extension QueueTurn {
         return .accepted(offer.ticket)
     }
 
-    /// `held | alerting → connected`: by the agent's word, or by itself where the queue answers for it.
+    /// `held | alerting → connected`: the agent accepted, or the queue accepts on the agent's behalf.
     mutating func connect(_ ticket: Ticket, _ attempt: QueuedTicket.Attempt, parked: Bool = false) {
         let attempts = state.tickets[ticket]?.finished ?? []
         log(.connected(ticket))
@@ -27,7 +27,7 @@ extension QueueTurn {
         publish("queue.connected", ticket, agent: attempt.agent, attempt: attempt.number, approach: attempt.approach)
     }
 
-    /// Somebody has chosen who is to have it now. Whoever was chosen before keeps it; what merely rings is withdrawn.
+    /// Gives a ticket to a chosen agent. An earlier assignment or connection wins; an ordinary offer is withdrawn.
     mutating func assign(_ ticket: Ticket, to agent: AgentID, _ approach: Approach) -> QueueReply {
         guard let queued = state.tickets[ticket], queued.assignment == nil, queued.role == .owner,
             queued.state != .scheduled, queued.progress.stage != .leaving, !queued.isOutOfHours
@@ -81,7 +81,7 @@ extension QueueTurn {
             send(to: agent, .free(ticket, attempt: attempt, .declined))
             putBack(ticket, .declined, excludedUntil: context.now + Exclusions.length)
         case .offQueue, .disconnected, .unskilled:
-            // What the queue knew of it is out of date; its next word comes when it is free.
+            // The queue's snapshot of the agent is stale. The agent sends a new one when it is free.
             if why == .offQueue { view.lose(agent) } else { view.drop(agent) }
             send(to: agent, .free(ticket, attempt: attempt, .off))
             putBack(ticket, .withdrawn)

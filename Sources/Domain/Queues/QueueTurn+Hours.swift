@@ -12,7 +12,7 @@ extension QueueTurn {
         }
     }
 
-    /// Updates an entry, whose conversation knows only the hours at its arrival.
+    /// Applies the current hours to an entry, because its conversation knows only the hours at its arrival.
     func withCurrentHours(_ entry: Enqueue) -> Enqueue {
         guard let id = entry.routing.line?.id, let lines = view.lines else { return entry }
         var entry = entry

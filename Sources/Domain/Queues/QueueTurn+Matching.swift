@@ -1,23 +1,26 @@
 internal import Primitives
 
 extension QueueTurn {
-    /// Push: as long as an agent of the view may take this ticket, the best one is held the best ticket that it may take, which
-    /// may stand above this one. Ends when it is held or nobody is left for it; agents who have just got free are only bid to, and
-    /// pushed to once their bid window is over.
+    /// Offers a ticket to the agents that the view shows as free.
+    ///
+    /// While an agent may take the ticket, the best such agent is offered the best ticket that it may take, which can
+    /// outrank this one. The loop ends when this ticket is held or has no candidate left. A newly free agent receives
+    /// only bids until its bid window ends.
     mutating func push(_ ticket: Ticket) {
         while let queued = state.tickets[ticket], queued.state == .waiting {
             guard let agent = bestAgent(for: queued) else { return }
             let best = bestWaiting(for: agent, media: nil) ?? queued
             let receipt =
                 best.ticket == ticket ? receipt(for: queued, to: agent) : receipt(for: best, takenBy: agent)
-            // It may rather have to be kept for another medium, now that this is what its queue has for it.
+            // Send the prospect first: given this ticket, the agent may have to be reserved for another medium.
             if context.hasInstantDelivery { sendProspect(to: agent.agent, again: false) }
             warnOtherQueues(of: agent, taking: best)
             send(to: agent.agent, .reserve(hold(best, for: agent.agent, receipt)))
         }
     }
 
-    /// Where the agent will have room for no more of this medium, it would refuse what they push of it (``SharedAgents``).
+    /// Warns the agent's other queues if this ticket uses its last capacity for the medium, because the agent would
+    /// refuse their pushes (``SharedAgents``).
     private mutating func warnOtherQueues(of agent: AgentSnapshot, taking queued: QueuedTicket) {
         let queues = view.shared.queues(of: agent.agent)
         guard !queues.isEmpty, agent.room.left(beside: queued.media, queued.label) == nil else { return }
@@ -25,8 +28,9 @@ extension QueueTurn {
         for queue in queues where queue != state.id { outgoing.append(.soft(warning, to: queue.key)) }
     }
 
-    /// The best of those who may, by the queue's method. Where only fresh ones may, it is noted who they are, and when they can
-    /// be pushed to. Whom another queue has spoken for comes last: no ticket waits because of that.
+    /// Returns the best eligible agent by the queue's evaluation method. If only newly free agents are eligible,
+    /// records them and the time to retry. An agent that another queue has tentatively reserved is the last resort, so
+    /// no ticket waits because of such a reservation.
     private mutating func bestAgent(for queued: QueuedTicket) -> AgentSnapshot? {
         guard !queued.isResting else { return nil }
         view.follow(state.settings.routing, for: queued.media)
@@ -53,11 +57,13 @@ extension QueueTurn {
         return best
     }
 
-    /// What finds only fresh agents is bid to them, as if it had waited when they got free. The push at the end of their
-    /// windows needs a clock that runs: without this an agent could choose among bids of any age (promise 4).
+    /// Bids a ticket whose only candidates are newly free to those agents, as if it had been waiting when they became
+    /// free. The push at the end of their bid windows depends on a timer, which can be late. Without these bids, an
+    /// agent could choose among arbitrarily old ones (guarantee 4).
     ///
-    /// Who has no bid of this queue yet gets a tentative one. Else each would award it, and all but one be fresh again
-    /// afterwards: after a failover, when all are fresh, hundreds would keep each other so.
+    /// An agent without a bid from this queue gets a tentative one. Otherwise each agent would award the ticket, and
+    /// all but one would become newly free again. After a failover, when all agents are newly free, hundreds would keep
+    /// each other in that state.
     mutating func bidToAwaited() {
         for agent in awaited.sorted() {
             guard let snapshot = view.free[agent], let window = view.bidWindow(of: agent, at: context.now) else {
@@ -74,13 +80,14 @@ extension QueueTurn {
         }
     }
 
-    /// Whether the former keep away all that the latter would: then a line that moves up costs no word.
+    /// Returns whether `former` blocks every push that `latter` would. If so, an advancing waiting list needs no
+    /// message.
     private func covers(_ former: [Bid], _ latter: [Bid]) -> Bool {
         former.count >= latter.count
             && zip(former, latter).allSatisfy { $0.media == $1.media && $0.label == $1.label && $0.rank <= $1.rank }
     }
 
-    /// Firm bids take the place of tentative ones; where there are none, these are taken back.
+    /// Sends firm bids, which replace tentative ones. Without firm bids, it withdraws the tentative ones.
     mutating func sendBids(_ bids: [Bid], to agent: AgentID) {
         view.note(bids, for: agent)
         let hadTentative = !view.tentativeBids.isEmpty && view.tentativeBids.removeValue(forKey: agent) != nil
@@ -97,13 +104,15 @@ extension QueueTurn {
             : view.pool.best(for: queued.requirement, by: state.settings.routing, where: isEligible)
     }
 
-    /// Whether somebody may take it who has just got free, and is only bid to.
+    /// Returns whether an agent in the pool may take the ticket. After a push, such an agent is still in its bid
+    /// window.
     mutating func isAwaited(_ queued: QueuedTicket) -> Bool {
         view.follow(state.settings.routing, for: queued.media)
         return choose(for: queued) { !queued.excludes($0.agent) && queued.admits($0.agent, state.roster) } != nil
     }
 
-    /// The highest-ranked waiting ticket that this agent may take; of one medium, where it has kept room for that.
+    /// Returns the highest-ranked waiting ticket that this agent may take.
+    /// - Parameter media: restricts the search to the medium for which the agent has set a slot aside.
     func bestWaiting(for snapshot: AgentSnapshot, media: MediaType?) -> QueuedTicket? {
         guard state.waitingCount > 0 else { return nil }
         let found = state.line.first(for: snapshot) { requirement in
@@ -116,7 +125,7 @@ extension QueueTurn {
         return found.flatMap { state.tickets[$0] }
     }
 
-    /// Whether this agent has the skills, and some time the queue opens to it what asks this; its room aside.
+    /// Returns whether the agent has the required skills and is admitted now or after a delay. Ignores capacity.
     private func isOpen(_ requirement: Requirement, to snapshot: AgentSnapshot) -> Bool {
         let mayAdmit = requirement.openings.map { state.roster.mayAdmit(snapshot.agent, to: $0) } ?? true
         return mayAdmit && snapshot.skills.satisfies(requirement.skills)
@@ -127,9 +136,10 @@ extension QueueTurn {
         return queued.excludes(agent) || !queued.admits(agent, state.roster)
     }
 
-    /// What this agent is bid: as many of the best as it has room for, so that its bids in hand tell what each of its slots
-    /// could be for. What it takes keeps every other medium away, so all are of the medium of the best. Its awards that did
-    /// not come here yet may be for the best ones, and take no room beside them.
+    /// Returns the bids for an agent: one of the best tickets for each free slot, so that the agent knows what each
+    /// slot could be used for. All are in the medium of the best ticket, because taking that one can block other media.
+    ///
+    /// Awards still in flight may be for the best tickets and already have their slots, so each adds one bid.
     func bids(for snapshot: AgentSnapshot, awards: Int) -> [Bid] {
         guard let best = bestWaiting(for: snapshot, media: nil) else { return [] }
         let room = max(1, snapshot.room.media[best.media])
@@ -140,7 +150,8 @@ extension QueueTurn {
         } unless: { ticket in
             excludes(snapshot.agent, ticket)
         }
-        // What was put in front is taken first: nothing behind it ranks higher than it, for agents of several queues.
+        // A ticket moved to the front is served first. Agents compare ranks across queues, so no later bid may outrank
+        // it.
         var bids: [Bid] = []
         for queued in found.compactMap({ state.tickets[$0] }) {
             var bid = bid(queued, for: snapshot.agent)
@@ -150,7 +161,8 @@ extension QueueTurn {
         return bids
     }
 
-    /// Where nobody repeats a word, whoever may be kept for something hears of each change.
+    /// Sends each changed prospect to the agents who may be reserved for a medium. Scenario replay needs this, because
+    /// it repeats no announcements.
     mutating func sendProspects() {
         if view.reserving.isEmpty && view.prospects.isEmpty { return }
         for agent in Set(view.reserving.keys).union(view.prospects.keys).sorted() {
@@ -158,8 +170,8 @@ extension QueueTurn {
         }
     }
 
-    /// What this agent would be given were it free of other media (``MediumReservation``).
-    /// - Parameter again: also what it was told before.
+    /// Sends the ticket that this agent would get if it had no work of other media (``MediumReservation``).
+    /// - Parameter again: whether to repeat an unchanged prospect.
     mutating func sendProspect(to agent: AgentID, again: Bool) {
         if view.reserving.isEmpty && view.prospects.isEmpty { return }
         let previous = view.prospects[agent]
@@ -170,7 +182,7 @@ extension QueueTurn {
         outgoing.append(.soft(AgentCommand.prospect(state.id, prospect), to: agent.key))
     }
 
-    /// What the agent is kept for, while that waits here and could be the agent's.
+    /// Returns the ticket that the agent is reserved for, if it still waits here and the agent may take it.
     private func keptWaiting(for snapshot: AgentSnapshot) -> QueuedTicket? {
         guard let kept = snapshot.keptFor, let queued = state.tickets[kept], queued.isInLine else { return nil }
         let requirement = queued.requirement
@@ -179,16 +191,17 @@ extension QueueTurn {
     }
 
     /// `waiting → held(agent, k+1)`: draws the nonce and starts the answer timer.
-    /// - Parameter approach: nil: as it was enqueued.
+    /// - Parameter approach: nil uses the approach with which the ticket was enqueued.
     mutating func hold(
         _ queued: QueuedTicket, for agent: AgentID, _ receipt: Receipt, _ approach: Approach? = nil
     ) -> OfferedWork {
         let approach = approach ?? queued.assignment?.approach ?? .offered
         let number = queued.lastAttempt + 1
         let nonce = context.random.next()
-        // Elsewhere the agent may refuse it a moment later, and would have to be given the best of any medium then.
+        // With real delays the agent may refuse a moment later, and must then get the best ticket of any medium. So the
+        // agent leaves the view until its next snapshot.
         if context.hasInstantDelivery { view.give(queued, to: agent) } else { view.drop(agent) }
-        // Somebody was there for it: it is none too many when it comes back.
+        // The ticket found an agent, so `maxWaiting` does not apply to it if it returns.
         if !view.newcomers.isEmpty { view.newcomers.removeAll { $0 == queued.ticket } }
         log(
             .held(
@@ -213,7 +226,8 @@ extension QueueTurn {
         return work
     }
 
-    /// `held | alerting → waiting` at its old rank; then the next agent is sought. What was for one agent alone is over.
+    /// `held | alerting → waiting` at the old rank, followed by a search for the next agent. A ticket that was assigned
+    /// to one agent is closed instead.
     mutating func putBack(_ ticket: Ticket, _ outcome: FinishedAttempt.Outcome, excludedUntil: Instant? = nil) {
         guard let queued = state.tickets[ticket] else { return }
         log(.returned(ticket, outcome, excludedUntil: excludedUntil))
@@ -221,7 +235,7 @@ extension QueueTurn {
         if outcome.isRefusal, queued.exclusions.refusals + 1 == Exclusions.refusalLimit {
             publish("queue.refusedOften", ticket)
         }
-        // Who was consulted and then given the customer is no consult any more.
+        // A connected consult ticket may have been handed the customer. It does not wait again as a consult.
         let isForOne = queued.assignment != nil || queued.role != .owner && queued.isConnected
         if isForOne, let over = state.tickets[ticket] { return close(over) }
         if queued.routing.recall != nil, answerRecall(of: ticket) { return }
@@ -235,7 +249,7 @@ extension QueueTurn {
         }
     }
 
-    /// What declining does to an agent. Nobody has to take part in somebody else's contact.
+    /// Returns the effect of a decline on the agent. Declining to join another agent's contact has no penalty.
     func declineAction(_ queued: QueuedTicket) -> DeclineAction {
         queued.role == .owner ? state.settings.offers.declineAction : .stayAvailable
     }
@@ -247,7 +261,7 @@ extension QueueTurn {
     }
 }
 
-// MARK: questions
+// MARK: queries
 extension QueueTurn {
     func waiting(_ limit: UInt32) -> QueueReply {
         .waiting(
@@ -255,7 +269,7 @@ extension QueueTurn {
             state.firstWaiting(Int(min(limit, 500))).enumerated().map { view($0.element, position: $0.offset + 1) })
     }
 
-    /// In the order of its table; a page ends with the last ticket of a conversation. Consults and listeners are none.
+    /// Returns a page of tickets in table order, without consults and listeners. A page never splits a conversation.
     func interactions(after conversation: ConversationID?, _ limit: UInt32) -> QueueReply {
         let limit = max(1, min(limit, 500))
         var (tickets, visited): ([QueuedTicketView], UInt32) = ([], 0)

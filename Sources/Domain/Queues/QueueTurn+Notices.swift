@@ -1,6 +1,6 @@
 internal import Primitives
 
-/// What a queue tells those who follow it. Its figures can be counted again from these alone (routing-semantics 10).
+/// Publishes a queue's events. Its statistics can be recomputed from these alone (routing-semantics 10).
 extension QueueTurn {
     mutating func publish(
         _ name: String, _ ticket: Ticket, agent: AgentID? = nil, attempt: UInt32? = nil, approach: Approach = .offered,
@@ -12,7 +12,7 @@ extension QueueTurn {
         ]
         if let agent { fields.append(.init("agent", .text(agent.key))) }
         if let attempt { fields.append(.init("attempt", .number(Double(attempt)))) }
-        // Promise 3: what may take an agent over its capacity says so.
+        // Guarantee 3: an event that may take an agent over capacity is flagged.
         if approach != .offered { fields.append(.init("approach", .text(approach.rawValue))) }
         fields += more()
         publish(name, fields)
@@ -68,13 +68,13 @@ extension QueueTurn {
             "queue.returned", ticket, agent: attempt?.agent, attempt: attempt?.number, [.init("outcome", .text(name))])
     }
 
-    /// An agent is done with an interaction, after-contact work included.
+    /// Records that an agent finished an interaction, including after-contact work.
     mutating func worked(_ work: HandledWork, _ ticket: Ticket, _ agent: AgentID) {
         log(.handled(work))
         publish("queue.handled", ticket, agent: agent, Self.fields(of: work))
     }
 
-    /// A code has come later, or in place of another.
+    /// Records a wrap-up code that came late or replaces another.
     mutating func coded(_ work: HandledWork, insteadOf before: String?) {
         log(.coded(work, insteadOf: before))
         publish("queue.coded", Self.fields(of: work) + (before.map { [.init("insteadOf", .text($0))] } ?? []))

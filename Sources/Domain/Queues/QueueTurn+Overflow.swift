@@ -1,8 +1,9 @@
 internal import Primitives
 
-/// What a queue lets go of unserved, and rules that open it further by how it stands (routing-semantics 4).
+/// Overflow, which removes tickets unserved, and conditional groups, which add agents based on queue metrics
+/// (routing-semantics 4).
 extension QueueTurn {
-    /// What has waited too long, or waits for nobody, leaves.
+    /// Flows a ticket out if it has waited too long, or if no agent is on queue to wait for.
     mutating func flowOutIfUnservable(_ ticket: Ticket) {
         guard let overflow = state.settings.overflow, let queued = state.tickets[ticket],
             isUnservable(queued, overflow, isUnstaffed)
@@ -13,22 +14,23 @@ extension QueueTurn {
     private func isUnservable(_ queued: QueuedTicket, _ overflow: Overflow, _ isUnstaffed: Bool) -> Bool {
         guard queued.mayFlowOut(by: overflow) else { return false }
         let isTooLong = queued.flowOutTime(overflow).map { $0 <= queued.asOf } ?? false
-        // Somebody whom it names is waited for.
+        // A ticket keeps waiting for a named agent.
         let isNamed = queued.waitsWhileAway || queued.aims.contains { !view.isAway($0.agent) }
         return isTooLong || !isNamed && isUnstaffed
     }
 
-    /// One that has just come, and cannot be offered at once, leaves where as many wait as may. Somebody who has just got
-    /// free, or of whom nothing was heard, is waited for, so the line may be longer for a moment.
-    /// - Parameter others: so many are leaving, and stand in the line until their conversations have heard of it.
-    /// - Returns: whether it leaves.
+    /// Flows a new ticket out if it cannot be offered at once and the waiting list is full. The decision is deferred
+    /// while a candidate is newly free or has not yet sent a snapshot, so the list can briefly exceed its limit.
+    /// - Parameter others: the number of leaving tickets, which stay in the list until their conversations withdraw
+    ///   them.
+    /// - Returns: whether the ticket flows out.
     @discardableResult
     mutating func flowOutIfTooMany(_ ticket: Ticket, besides others: Int = 0) -> Bool {
         guard let overflow = state.settings.overflow, let limit = overflow.maxWaiting,
             state.waitingCount - state.line.outOfHours - others > limit, let queued = state.tickets[ticket],
             queued.mayFlowOut(by: overflow)
         else { return false }
-        // A new leader hears of its members within moments.
+        // Give the members a moment to announce themselves to a new leader.
         let graceEnd =
             context.hasInstantDelivery
             ? nil : view.askedAt.map { $0 + Self.pause }.flatMap { $0 > context.now ? $0 : nil }
@@ -41,7 +43,7 @@ extension QueueTurn {
         return true
     }
 
-    /// Now more is known of agents: the last who came are the first to leave.
+    /// Repeats the deferred `maxWaiting` checks with newer snapshots. The latest arrivals leave first.
     mutating func reconsiderNewcomers() {
         let newcomers = view.newcomers
         view.newcomers = []
@@ -64,16 +66,17 @@ extension QueueTurn {
         send(to: queued.ticket.conversation, .leaveQueue(queued.ticket, action))
     }
 
-    /// Before the next of more decisions than one may hold.
+    /// The delay between decisions when the work does not fit into one.
     static let pause = TimeSpan.milliseconds(50)
 
-    /// Whether everything is to leave because no member is on queue and responds. Who was not heard of may be.
+    /// Whether all tickets must flow out because no member is on queue and responding. A member without a snapshot
+    /// counts as present.
     private var isUnstaffed: Bool {
         guard state.settings.overflow?.flowsOutWithoutAgents ?? false else { return false }
         return state.roster.members.keys.allSatisfy { view.isAway($0) }
     }
 
-    /// The last agent is gone: whoever waits leaves, as many as one decision may look at; the others with the next.
+    /// Flows the waiting tickets out if the last agent has gone. One decision handles a batch, and later ones the rest.
     mutating func flowOutIfUnstaffed() {
         guard let overflow = state.settings.overflow, isUnstaffed else { return }
         // A backlog of work items that all stay needs no scan.
@@ -89,7 +92,7 @@ extension QueueTurn {
 
     // MARK: conditional groups
 
-    /// Each rule is asked when it becomes current; one whose time comes while it rings, when the offer is over.
+    /// Evaluates each rule that has become current. A rule that becomes current during an offer waits for its end.
     mutating func askRules(of ticket: Ticket) {
         if !view.asking.isEmpty { view.asking.remove(ticket) }
         while let queued = state.tickets[ticket], queued.state == .waiting, queued.progress.stage == .own,
@@ -106,7 +109,7 @@ extension QueueTurn {
         }
     }
 
-    /// How a queue stands; nil while another one is being asked. Who does not answer in time is unknown.
+    /// Returns a queue's metrics, or nil while a request for them is in flight. After a timeout they are all unknown.
     private mutating func metrics(of queue: QueueID) -> QueueMetrics? {
         if queue == state.id { return metrics() }
         if let known = view.others.metrics(of: queue, in: context) { return known }
@@ -118,7 +121,7 @@ extension QueueTurn {
         return nil
     }
 
-    /// Whoever stands further behind hears the answers, too, once there are no more questions.
+    /// Once no request is in flight, resumes the tickets that waited for metrics, including those far down the list.
     mutating func askAgain() {
         guard !view.asking.isEmpty, !view.others.hasPendingRequests(at: context.now) else { return }
         let asking = view.asking.filter { state.tickets[$0] != nil }.sorted(by: ranksHigher)
@@ -157,7 +160,8 @@ extension QueuedTicket {
         return isInLine && role == .owner && progress.stage != .leaving && !isKept && !awaitsOpening
     }
 
-    /// When it has waited too long; nil: never. A call that was promised may be for the day after closing.
+    /// Returns when the ticket has waited too long, or nil for never. Closing does not apply to a callback, which may
+    /// have been promised for the next day.
     func flowOutTime(_ overflow: Overflow) -> Instant? {
         // A closing may move written messages to another queue, but never ends them.
         let isKept = !overflow.isMove && routing.line != nil && media.waitsForOpening
@@ -173,7 +177,7 @@ extension QueuedTicket {
 }
 
 extension ConditionalRule {
-    /// An unknown metric is false.
+    /// A rule with an unknown metric does not hold.
     fileprivate func holds(_ metrics: QueueMetrics, for media: MediaType) -> Bool {
         let found: Double? =
             switch metric {

@@ -1,21 +1,21 @@
 internal import Primitives
 
-/// What a queue goes by, written down with each offer (routing-semantics 12).
+/// Builds the receipt of an offer: the facts on which the queue based its choice (routing-semantics 12).
 extension QueueTurn {
-    /// For what is meant for one agent alone.
+    /// Returns the receipt for a ticket that is assigned to one agent.
     func receipt(_ cause: Receipt.Cause, for queued: QueuedTicket) -> Receipt { state.receipt(cause, queued, []) }
 
-    /// Where work was sought for an agent.
-    /// - Parameter beaten: the bids of other queues that it has passed over for this one.
+    /// Returns the receipt when the queue chose a ticket for an agent.
+    /// - Parameter beaten: the ranks of other queues' bids that the agent passed over for this one.
     func receipt(for queued: QueuedTicket, takenBy agent: AgentSnapshot, over beaten: [Rank] = []) -> Receipt {
         var receipt = state.receipt(.agent, queued, [candidate(agent, for: queued)])
-        // What is granted may rank lower than what was bid; the agent chooses anew then.
+        // The granted ticket can rank below the one that was bid. The agent then chooses again.
         if !beaten.isEmpty { receipt.beaten = beaten.filter { state.rank(queued, for: agent.agent) < $0 } }
         receipt.crew = agentCounts(for: queued, asking: receipt.skills)
         return receipt
     }
 
-    /// Where an agent was sought for this ticket, and this one was chosen.
+    /// Returns the receipt when the queue chose an agent for a ticket.
     func receipt(for queued: QueuedTicket, to chosen: AgentSnapshot) -> Receipt {
         let (now, roster) = (context.now, state.roster)
         let isLastResort = view.shared.isTentativelyReserved(chosen.agent, queued.media)
@@ -28,14 +28,14 @@ extension QueueTurn {
         if context.format < .v24, spreads(queued) { others.removeAll { $0.load.total != chosen.load.total } }
         var receipt = state.receipt(.interaction, queued, ([chosen] + others).map { candidate($0, for: queued) })
         receipt.crew = agentCounts(for: queued, asking: receipt.skills)
-        // Who was left to another queue counts as busy, as it will in a moment.
+        // Agents that another queue has tentatively reserved count as busy, as they will be in a moment.
         if !isLastResort {
             receipt.crew?.free -= UInt32(view.shared.countTentativelyReserved(queued.media, among: view.free))
         }
         return receipt
     }
 
-    /// From counts that are kept anyway, and a look at those whom the ticket excludes.
+    /// Uses counts that the queue maintains anyway, and examines only the agents that the ticket excludes.
     private func agentCounts(for queued: QueuedTicket, asking skills: [SkillRequest]) -> Receipt.AgentCounts {
         var counts = Receipt.AgentCounts(
             agents: state.roster.agents.count, onQueue: view.onQueue.count, free: view.free.count,
@@ -56,7 +56,7 @@ extension QueueTurn {
             return Array(
                 aimedAt.filter { requirement.isFulfilled(by: $0) && isEligible($0) }.prefix(Receipt.othersListed))
         }
-        // Beyond its window the queue did not look.
+        // The queue did not consider agents beyond its candidate window.
         let limit = min(Receipt.othersListed, (state.settings.routing.candidateWindow ?? .max) - 1)
         return view.pool.candidates(limit, for: requirement) { $0.agent != chosen.agent && isEligible($0) }
     }

@@ -1,11 +1,11 @@
 internal import Primitives
 
-/// How new rules of rank come into force (``Reranking``).
+/// Puts new rank rules into force (``Reranking``).
 extension QueueTurn {
-    /// All of the settings holds at once, but for the rules of rank where there are more tickets than one slice.
+    /// Applies the settings at once, except for new rank rules when the tickets do not fit into one slice.
     mutating func adopt(_ settings: QueueSettings) {
         var present = settings
-        // In a replay no work takes time.
+        // Scenario replay reranks at once, because its work takes no time.
         if state.tickets.count > view.ticketsPerSlice, !context.hasInstantDelivery {
             present.rank = state.settings.rank
         }
@@ -18,7 +18,7 @@ extension QueueTurn {
         guard let due = state.reranking?.value.due, due <= context.now else { return }
         let before = state.settings.rank
         log(.reranked(UInt32(clamping: view.ticketsPerSlice)))
-        // Others stand first now.
+        // The order has changed, so match again.
         if state.settings.rank != before, state.waitingCount > 0 { view.retryAt = context.now }
     }
 }

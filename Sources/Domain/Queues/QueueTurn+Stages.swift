@@ -1,15 +1,16 @@
 internal import Primitives
 
-/// The stages before the queue's own: whom they wait for, and when they are left (routing-semantics 4).
+/// The stages before the queue's own: the agents that they wait for, and when they end (routing-semantics 4).
 extension QueueTurn {
-    /// Leaves stages whose time is over or whose agents are all not there; who was not heard of is waited for.
-    /// - Parameter isRefused: the agent of a direct stage has just refused, which ends it.
+    /// Leaves each stage that has timed out or whose agents are all away, and then checks for overflow. An agent
+    /// without a snapshot is waited for.
+    /// - Parameter isRefused: the agent of a direct stage has just refused, which ends that stage.
     mutating func advance(_ ticket: Ticket, isRefused: Bool = false) {
         advanceWithin(ticket, isRefused: isRefused)
         flowOutIfUnservable(ticket)
     }
 
-    /// The same, but it does not leave the queue for having nobody to wait for.
+    /// Like ``advance(_:isRefused:)``, but without the overflow check.
     mutating func advanceWithin(_ ticket: Ticket, isRefused: Bool = false) {
         leaveStages(ticket, isRefused)
         askRules(of: ticket)
@@ -39,24 +40,25 @@ extension QueueTurn {
         log(.staged(ticket, StageProgress(next, since: context.now)))
     }
 
-    /// An agent is not there any more: what waited for nobody else goes on, and takes its turn with what comes back.
+    /// Handles an agent who is now away. Tickets that waited only for this agent move to their next stage, and are
+    /// pushed in rank order together with `returned`.
     mutating func giveUp(on agent: AgentID, besides returned: Ticket? = nil) {
         let aiming = state.line.aiming(at: agent).prefix(QueueState.retriesPerDecision)
         var waiting = aiming.compactMap { state.tickets[$0]?.ticket }
         for ticket in waiting { advanceWithin(ticket) }
         if let returned, !waiting.contains(returned) { waiting.append(returned) }
-        // Where everybody leaves, they do so in their order, and come in elsewhere as they stood here.
+        // If all tickets flow out, they leave in waiting order, so that the next queue receives them in that order.
         flowOutIfUnstaffed()
         for ticket in waiting { flowOutIfUnservable(ticket) }
         for ticket in waiting.sorted(by: ranksHigher) { push(ticket) }
     }
 
-    /// Whether the queue has something for this agent, now or later.
+    /// Returns whether the queue may have work for this agent, now or later.
     func isRelevant(_ agent: AgentID) -> Bool { state.roster.agents.contains(agent) || state.line.aims(at: agent) }
 
-    // MARK: who is no member
+    // MARK: targeted agents who are not members
 
-    /// Asks those who are aimed at without belonging to the queue how they are, as long as there are such.
+    /// Asks the targeted agents outside the roster to announce themselves, and repeats that while there are any.
     mutating func askOutsiders() {
         let outsiders = state.line.aimedAt.filter { !state.roster.agents.contains($0) }
         view.listen(to: Set(outsiders), besides: state.roster.agents)
@@ -64,7 +66,7 @@ extension QueueTurn {
         view.askAt = outsiders.isEmpty ? nil : context.nextAnnouncement
     }
 
-    /// The first ticket that aims at an outsider: what it may have said before is out of date.
+    /// Starts tracking newly targeted outsiders. Any earlier snapshots of them are stale.
     private mutating func listen(to aims: [QueuedTicket.Aim]) {
         let new = aims.map(\.agent).filter { !state.roster.agents.contains($0) && !view.outsiders.contains($0) }
         guard !new.isEmpty else { return }

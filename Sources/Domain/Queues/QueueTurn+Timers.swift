@@ -1,12 +1,13 @@
 internal import Primitives
 
-/// What a queue does because time passes.
+/// Runs a queue's timers.
 extension QueueTurn {
     mutating func due() {
         let expired = state.expired(at: context.now).sorted(by: ranksHigher)
-        // Whoever has not answered is not asked again for what may be offered from this moment on.
+        // Expire offers first, so that an agent who did not respond is not offered the tickets that become available
+        // now.
         for ticket in expired where state.tickets[ticket]?.attempt != nil { runTimer(of: ticket) }
-        // The first of all that the moment concerns is served first, however many they are.
+        // Push only after all due timers have run, so that the highest-ranked ticket is served first.
         let isAll = expired.count < QueueState.timersPerDecision
         for state in [QueuedTicket.State.scheduled, .waiting] {
             passTime(for: expired, in: state)
@@ -19,7 +20,7 @@ extension QueueTurn {
     }
 
     private mutating func passTime(for expired: [Ticket], in present: QueuedTicket.State) {
-        // A push of this turn may have given a ticket away: its timer is another one then.
+        // A push in this turn may have offered a ticket, which replaces its timer.
         let concerned = expired.filter { ticket in
             state.tickets[ticket].map { $0.state == present && $0.timer ?? .distantFuture <= context.now } ?? false
         }
@@ -43,7 +44,7 @@ extension QueueTurn {
     }
 
     private mutating func runTimer(of ticket: Ticket) {
-        // A push of this turn may have given the ticket away: its timer is another one then.
+        // A push in this turn may have offered the ticket, which replaces its timer.
         guard let queued = state.tickets[ticket], let due = queued.timer, due <= context.now else { return }
         switch queued.state {
         case .held(let attempt, _):
@@ -60,7 +61,7 @@ extension QueueTurn {
         }
     }
 
-    /// Agents who were fresh may be pushed to now: whoever waits is tried, in order.
+    /// Retries the waiting tickets in order, for example because bid windows have ended.
     mutating func pushAgain() {
         view.retryAt = nil
         for queued in state.firstWaiting(QueueState.retriesPerDecision) {

@@ -29,8 +29,8 @@ extension QueueTurn {
         view.arrivals.record(skills, queued.rankedMedia, priority: queued.routing.priority, at: context.now)
     }
 
-    /// Stores the estimate of a new ticket, to compare it with the actual wait. Skips tickets whose agents would have to
-    /// be examined one by one.
+    /// Stores the estimate of a new ticket, to compare it with the actual wait. Skips tickets whose agents would have
+    /// to be examined one by one.
     mutating func recordWaitEstimate(_ ticket: Ticket) {
         guard let queued = state.tickets[ticket], queued.isInLine, let skills = queued.askedOfAll, !queued.excludesAny,
             queued.requirement.openings?.groups.isEmpty == true, view.retryAt == nil || !isAwaited(queued)
@@ -77,7 +77,8 @@ extension QueueTurn {
         return state.expectedWait(own.media, position: position, shares: shares, at: context.now)
     }
 
-    /// Returns the classes of arrivals that would rank before `key`, with their rates and the time for which they would.
+    /// Returns the classes of arrivals that would rank before `key`, with their rates and the time for which they
+    /// would.
     private mutating func overtaking(_ key: LineKey) -> [(skills: [SkillRequest], perSecond: Double, seconds: Double)] {
         view.arrivals.advance(to: context.now)
         let higher = view.arrivals.classes.filter { arrivalKey($0.media, priority: $0.priority).key < key.key }
@@ -108,12 +109,12 @@ extension QueueTurn {
         return competitors.count - 1
     }
 
-    /// The shares of time of members who are on queue and respond, busy or not, and have these skills.
+    /// Returns the summed time shares of the members with these skills who are on queue and responding, busy or not.
     func present(with skills: [SkillRequest] = []) -> Int {
         view.members.shares(with: skills)
     }
 
-    /// The shares of time of those on queue who may be given it, sooner or later.
+    /// Returns the summed time shares of the agents on queue who may take the ticket once they are free.
     private func eligibleShares(_ queued: QueuedTicket) -> Int {
         let skills = queued.requirement.skills
         let isForMembers = queued.askedOfAll != nil && queued.requirement.openings?.groups.isEmpty ?? false
@@ -128,7 +129,7 @@ extension QueueTurn {
 }
 
 extension QueueState {
-    /// The mean of the last half-hour counts from five samples on; before, what is assumed.
+    /// With fewer samples in the last half-hour, the queue's assumed handle time is used if it has one.
     private static let samples = 5
 
     /// - Parameter shares: the active agents, in thousandths.
@@ -138,7 +139,7 @@ extension QueueState {
         let assumed = settings.assumedHandle[media]?.seconds
         let isKnown = recent.map { $0.count >= Self.samples } ?? false
         guard let handle = isKnown ? recent?.seconds : assumed ?? recent?.seconds else { return nil }
-        // Without enough samples handling is taken for as varied as calls are in theory.
+        // Without enough samples, assume exponential handle times, whose coefficient of variation is 1.
         let wait = ExpectedWait(
             position: position, mean: handle / (Double(shares) / Double(TimeShares.whole)),
             variation: shares != TimeShares.whole || !isKnown ? 1 : recent?.variation ?? 1)

@@ -1,8 +1,8 @@
 internal import Primitives
 
-/// Why a ticket waits: a look at every agent, for whoever asks.
+/// Explains on request why a ticket waits. This examines every agent.
 extension QueueTurn {
-    /// Nil unless it waits, or is to be called later.
+    /// Returns nil unless the ticket is waiting or is a scheduled callback.
     func whyWaiting(_ ticket: Ticket) -> WhyWaiting? {
         guard let queued = state.tickets[ticket], queued.isInLine || queued.state == .scheduled else { return nil }
         let (openings, position) = (queued.requirement.openings, state.position(of: ticket) ?? 0)
@@ -37,7 +37,7 @@ extension QueueTurn {
 }
 
 extension QueueState {
-    /// What becomes different for a waiting ticket when its timer runs out, by carrying that out.
+    /// Returns the changes that a ticket's timer will bring, by running it on a copy.
     fileprivate func changes(of queued: QueuedTicket, at time: Instant) -> [WhyWaiting.Change] {
         if queued.state == .scheduled { return [.entersLine] }
         var after = queued

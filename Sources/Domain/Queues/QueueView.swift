@@ -1,82 +1,83 @@
 internal import Primitives
 
-/// A queue's view of its agents: soft, never logged. A failover forgets it, and the new leader asks all members.
+/// A queue's view of its agents. It is soft state and never logged: a failover discards it, and the new leader asks all
+/// members to announce themselves.
 public struct QueueView: Sendable, Equatable {
-    /// Those with free capacity, by their last word.
+    /// The agents whose last snapshot shows free capacity.
     private(set) var pool = CandidatePool()
     private var announcements: [AgentID: Announcement] = [:]
-    /// An agent who has just got free is bid to by all its queues, and pushed to by none: a push that comes before another
-    /// queue's higher bid would pass it (promise 4).
+    /// The bid windows of newly free agents. During its window, an agent receives bids from all its queues and pushes
+    /// from none, because a push could arrive before another queue's higher bid and overtake it (guarantee 4).
     private var fresh: [AgentID: BidWindow] = [:]
-    /// Those who said that they are not there: off queue, or not responding.
+    /// The agents known to be off queue or not responding.
     private var away: Set<AgentID> = []
-    /// Those who are there, for what can be said of waits; and the members among them.
+    /// The skills of the agents who are on queue and responding, for wait estimates. `members` indexes the members.
     private(set) var onQueue: [AgentID: [HeldSkill]] = [:]
     @Boxed var members = SkillIndex()
     var arrivals = ArrivalRates()
-    /// The shares of time of those who are there, where they are not whole.
+    /// The time shares of the agents in ``onQueue`` who give this queue less than all their time.
     private var shares: [AgentID: Int] = [:]
-    /// Tickets whose time has come, and which are pushed once all are known that it concerns.
+    /// Tickets whose timer has fired. They are pushed once all due timers have run.
     var overdue: [Ticket] = []
-    /// Tickets that would be too many, unless somebody takes them of whom nothing was heard yet.
+    /// Tickets over `maxWaiting` that an agent may still take, for example one who has not yet sent a snapshot.
     var newcomers: [Ticket] = []
-    /// How other queues stand, where rules ask for it.
+    /// The metrics of other queues that conditional rules refer to.
     var others = OtherQueues()
     /// The service lines, as the node last reported them.
     var lines: LineStatuses?
-    /// Tickets whose rules wait for such an answer.
+    /// Tickets whose conditional rules wait for another queue's metrics.
     var asking: Set<Ticket> = []
-    /// Those who are no members but aimed at, and were asked how they are since then.
+    /// Targeted agents outside the roster, who have been asked to announce themselves.
     private(set) var outsiders: Set<AgentID> = []
-    /// When they are asked again.
+    /// When to ask the outsiders again.
     var askAt: Instant?
-    /// Those who may be kept for a medium, as if they had nothing of others in hand.
+    /// Snapshots of the agents who may be reserved for a medium, as if they had no work of other media.
     private(set) var reserving: [AgentID: AgentSnapshot] = [:]
-    /// What agents were last told to be waiting for them.
+    /// The last prospect sent to each agent.
     var prospects: [AgentID: Prospect] = [:]
-    /// What agents were bid tentatively, and have not asked about since.
+    /// The tentative bids sent to each agent since its last announcement.
     var tentativeBids: [AgentID: [Bid]] = [:]
-    /// Whom other queues may push to, and have.
+    /// The agents shared with other queues, and those queues' recent pushes.
     var shared = SharedAgents()
-    /// When tickets that found only fresh agents are pushed again.
+    /// When to retry the tickets whose only candidates were newly free.
     var retryAt: Instant?
-    /// How many tickets one decision ranks anew; simulation and tests, whose lines are short, take fewer.
+    /// The number of tickets that one decision reranks. Simulation and tests lower it, because their lists are short.
     package var ticketsPerSlice = Reranking.sliceLimit
-    /// When this leader asked all members how they are.
+    /// When this leader asked all members to announce themselves.
     var askedAt: Instant?
 
-    /// What is remembered of an agent's last announcement.
+    /// The retained part of an agent's last announcement.
     private struct Announcement: Sendable, Equatable {
         var sequence: Instant
-        /// Nil unless the agent is listed among those who are there.
+        /// Nil unless the agent is in ``QueueView/onQueue``.
         var listing: Listing?
     }
 
-    /// Most announcements change none of this, and then cost no lookup in the tables of those who are there.
+    /// Most announcements change none of these fields, and then skip the lookups in the tables of agents on queue.
     private struct Listing: Sendable, Equatable {
         let skills: [HeldSkill]
         let share: Int
         let isMember: Bool
     }
 
-    /// The time in which an agent is only bid to.
+    /// The period in which an agent receives bids but no pushes.
     struct BidWindow: Sendable, Equatable {
         var ends: Instant
-        /// The agent's awards that were open when it last spoke.
+        /// The number of the agent's ungranted awards at its last announcement.
         var awards = 0
-        /// What it was last bid firmly.
+        /// The last firm bids sent to the agent.
         var bids: [Bid] = []
     }
 
-    /// The last word of each agent that has free capacity.
+    /// The last snapshot of each agent that has free capacity.
     public var free: [AgentID: AgentSnapshot] { pool.agents }
 
-    /// How many agents are remembered as fresh before those are forgotten who are not any more.
+    /// Above this number of entries in ``fresh``, the expired ones are purged.
     private static let freshLimit = 64
 
-    /// Takes an agent's word unless a newer one is known.
-    /// - Parameter window: for how long other queues may bid to an agent who can take more than it could.
-    /// - Returns: whether the agent now stands in the view.
+    /// Records an agent's snapshot unless a newer one is known.
+    /// - Parameter window: the length of the bid window that opens if the agent has gained capacity.
+    /// - Returns: whether the snapshot was recorded and makes the agent a candidate.
     mutating func record(_ snapshot: AgentSnapshot, isMember: Bool, window: TimeSpan, at now: Instant) -> Bool {
         let known = announcements[snapshot.agent]
         if let known, known.sequence >= snapshot.sequence { return false }
@@ -94,7 +95,7 @@ public struct QueueView: Sendable, Equatable {
             shares[snapshot.agent] = snapshot.timeShare == TimeShares.whole ? nil : snapshot.timeShare
             if isMember { members.enter(snapshot.agent, snapshot.skills, share: snapshot.timeShare) }
         }
-        // The idle clock tells of a busy time whose words were lost.
+        // A changed idle clock reveals a busy period whose snapshots were lost.
         let last = pool[snapshot.agent]
         if snapshot.room.isMore(than: last?.room ?? .none) || snapshot.idleSince != last?.idleSince {
             if fresh.count > Self.freshLimit { fresh = fresh.filter { $0.value.ends > now } }
@@ -118,27 +119,27 @@ public struct QueueView: Sendable, Equatable {
         reserving[snapshot.agent] = free
     }
 
-    /// Another queue pushes to this agent; too late to matter where the agent has said something newer since.
+    /// Records another queue's push to this agent, unless the agent has sent a newer snapshot since.
     mutating func reserveTentatively(_ agent: AgentID, _ media: MediaType, on sequence: Instant) {
         if let last = announcements[agent], last.sequence <= sequence {
             shared.reserveTentatively(agent, media, on: sequence)
         }
     }
 
-    /// Candidates for this medium stand in the order that the queue's rules prefer.
+    /// Orders the candidates for this medium by the queue's rules.
     mutating func follow(_ rules: RoutingRules, for media: MediaType) { pool.follow(rules, for: media) }
 
-    /// Nil when this agent may be pushed to.
+    /// Returns nil if the agent can receive pushes.
     func bidWindow(of agent: AgentID, at now: Instant) -> BidWindow? {
         fresh[agent].flatMap { $0.ends > now ? $0 : nil }
     }
 
-    /// See ``BidWindow``; of others nothing is remembered.
+    /// Records bids in the agent's ``BidWindow``, if it has one.
     mutating func note(_ bids: [Bid], for agent: AgentID) { fresh[agent]?.bids = bids }
     mutating func note(awards: Int, of agent: AgentID) { fresh[agent]?.awards = awards }
 
-    /// Until the agent says something newer it can take fewer of the same medium, and nothing else. For replays, where it says so
-    /// at once; see ``QueueTurn/hold(_:for:_:_:)``.
+    /// Deducts a ticket from the agent's capacity. Until its next snapshot, the agent can take only more of the same
+    /// medium. Only scenario replay uses this, where that snapshot follows at once; see ``QueueTurn/hold(_:for:_:_:)``.
     mutating func give(_ queued: QueuedTicket, to agent: AgentID) {
         guard var snapshot = pool[agent], let left = snapshot.room.left(beside: queued.media, queued.label) else {
             return drop(agent)
@@ -148,10 +149,10 @@ public struct QueueView: Sendable, Equatable {
         pool.enter(snapshot)
     }
 
-    /// The agent stays out until it says something newer.
+    /// Removes the agent from the candidates until it sends a newer snapshot.
     mutating func drop(_ agent: AgentID) { pool.leave(agent) }
 
-    /// The agent does not answer, or has gone: it will say so itself.
+    /// Marks an agent as away ahead of its own snapshot, because it did not respond or went off queue.
     mutating func lose(_ agent: AgentID) {
         pool.leave(agent)
         unlist(agent)
@@ -165,7 +166,7 @@ public struct QueueView: Sendable, Equatable {
         members.leave(agent)
     }
 
-    /// The queue has other members than before.
+    /// Rebuilds the skill index after a change of members.
     mutating func follow(_ roster: Roster) {
         members = SkillIndex()
         for (agent, skills) in onQueue where roster.members[agent] != nil {
@@ -173,22 +174,22 @@ public struct QueueView: Sendable, Equatable {
         }
     }
 
-    /// Thousandths of this agent's time that go to this queue.
+    /// Returns the thousandths of this agent's time that go to this queue.
     func share(of agent: AgentID) -> Int { shares[agent] ?? TimeShares.whole }
 
     func hasSnapshot(of agent: AgentID) -> Bool { announcements[agent] != nil }
 
-    /// Whether this agent is known not to be there; who was not heard may be.
+    /// Returns whether the agent is known to be away. An agent without a snapshot is not.
     func isAway(_ agent: AgentID) -> Bool { away.contains(agent) }
 
-    /// From now on the words of these count, and no earlier ones; those of other outsiders do no longer.
-    /// - Parameter members: are asked and heard apart from this.
+    /// Replaces the set of outsiders, and discards the snapshots of agents who enter or leave it.
+    /// - Parameter members: agents whose snapshots are retained regardless.
     mutating func listen(to agents: Set<AgentID>, besides members: Set<AgentID>) {
         forget(outsiders.symmetricDifference(agents).subtracting(members))
         outsiders = agents
     }
 
-    /// Forgets agents altogether: who is not asked any more, or a recovered one, which may count its time anew.
+    /// Discards all data on agents who are no longer relevant, or whose shard was recovered and may restart its clock.
     mutating func forget(where gone: (AgentID) -> Bool) {
         forget(away.union(announcements.keys).filter(gone))
     }

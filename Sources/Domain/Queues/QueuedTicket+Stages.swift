@@ -1,11 +1,11 @@
 internal import Primitives
 
-/// What a ticket asks of its agents while it waits: derived from its stage, the queue's rules, and how much time has passed.
+/// Derives a waiting ticket's requirement from its stage, the queue's rules and the elapsed time.
 ///
-/// The time that counts is ``QueuedTicket/asOf``, which only events of the queue's log move, so that a line is the same for
-/// whoever reads the log.
+/// Rules are evaluated at ``QueuedTicket/asOf``, which only logged events advance. Every replica therefore builds the
+/// same waiting list.
 extension QueuedTicket {
-    /// Its place in the line and what it asks, as the queue's rules have it at `asOf`.
+    /// Recomputes the rank, the requirement and the next rule time from the queue's rules at `asOf`.
     mutating func follow(_ settings: QueueSettings, _ roster: Roster) {
         rerank(by: settings.rank)
         let rules = settings.routing
@@ -15,7 +15,7 @@ extension QueuedTicket {
         requirement = Requirement(media: media, label: label, skills: asked(rules, left), openings: openings)
         let isOpenLater = roster.delays.last.map { asOf - waitingSince < $0 } ?? false
         isPartlyClosed = openings != nil ? isOpenLater : aims.contains { !$0.isOpen }
-        // A limit that was set when it had waited longer holds at once.
+        // A new limit that the ticket has already exceeded applies at once.
         let limit = settings.overflow.flatMap { mayFlowOut(by: $0) ? flowOutTime($0) : nil }
             .map { max($0, asOf + .microseconds(1)) }
         let others = [limit, followHours(settings.callableHours)].compactMap(\.self)
@@ -26,33 +26,34 @@ extension QueuedTicket {
         rank = Rank(routing, rankedMedia, waitingSince: waitingSince, rules, rank.queue, rank.sequence)
     }
 
-    /// The ticket comes to a stage, perhaps before its time: what the rules say of its wait until now holds there.
+    /// Enters a stage, possibly ahead of schedule. Rules that are due by the wait so far apply in the new stage.
     mutating func enter(_ stage: StageProgress, at time: Instant, _ settings: QueueSettings, _ roster: Roster) {
         progress = stage
         asOf = max(asOf, time + .microseconds(-1))
         follow(settings, roster)
     }
 
-    /// It asks this from now on; its stages begin anew where it is for somebody else.
+    /// Replaces the routing request. The stages restart if it targets different agents.
     mutating func ask(_ routing: RoutingRequest, at time: Instant, _ settings: QueueSettings, _ roster: Roster) {
         let isForOthers = routing.targets != self.routing.targets
         self.routing = routing
         if isForOthers {
             let first = StageProgress(
                 StageProgress.Stage(after: nil, for: routing.targets, settings.routing), since: time)
-            // The next queue looks for them.
+            // A leaving ticket keeps leaving: the next queue looks for the new targets.
             progress = progress.stage == .leaving ? StageProgress(leaving: first, at: progress.since) : first
         }
         follow(settings, roster)
     }
 
-    /// What the rules say of the time before this moment holds. What they say of the moment itself does when its timer runs.
+    /// Applies the rules that are due up to `time`. Callers pass the moment before now unless the ticket's timer fired,
+    /// because a rule that is due exactly now belongs to the timer.
     mutating func pass(to time: Instant, _ settings: QueueSettings, _ roster: Roster) {
         asOf = max(asOf, time)
         follow(settings, roster)
     }
 
-    /// When the current stage is over; nil for one that has no end.
+    /// Returns when the current stage ends, or nil if it has no end.
     func stageEnd(_ rules: RoutingRules) -> Instant? {
         switch progress.stage {
         case .lastAgent:
@@ -64,18 +65,18 @@ extension QueuedTicket {
         }
     }
 
-    /// Whether it waits for one agent, there or not.
+    /// Whether the ticket waits for its direct agent even while that agent is away.
     var waitsWhileAway: Bool { progress.stage == .direct && routing.targets.patience != nil }
 
     /// Whether an offer that this agent declines or misses is parked with the agent.
     func isSubscribed(by agent: AgentID) -> Bool { role == .owner && routing.targets.subscriber == agent }
 
-    /// Whether it waited in vain for the one agent whom it names.
+    /// Whether the ticket waited for its direct agent without being connected.
     var triedDirect: Bool {
         !isConnected && routing.targets.direct != nil && progress.isPastDirect
     }
 
-    /// Whether the present stage admits this agent now, its skills and its room aside.
+    /// Returns whether the current stage admits this agent now. Ignores skills and capacity.
     func admits(_ agent: AgentID, _ roster: Roster) -> Bool {
         if let openings = requirement.openings {
             return roster.admits(agent, to: openings, waited: asOf - waitingSince)
@@ -83,7 +84,7 @@ extension QueuedTicket {
         return aims.contains { $0.agent == agent && $0.isOpen }
     }
 
-    /// Whom a stage before the queue's own aims at.
+    /// Returns the agents that the current stage targets. The queue's own stage has none.
     private func aims(_ rules: RoutingRules, _ roster: Roster) -> [Aim] {
         switch progress.stage {
         case .own, .leaving: return []
@@ -99,7 +100,7 @@ extension QueuedTicket {
         }
     }
 
-    /// The preferred agents whom it has aimed at until now; once their stage is over, all whom its rules admit.
+    /// Returns the preferred agents targeted so far. After their stage, these are all that its rules admit.
     func preferredSoFar(_ stage: PreferredStage, _ roster: Roster) -> [PreferredAgent] {
         let lowest =
             switch progress.stage {
@@ -110,7 +111,8 @@ extension QueuedTicket {
         return routing.targets.preferred.filter { $0.score >= lowest && roster.members[$0.agent] != nil }
     }
 
-    /// The pool of the preferred only grows: the first rule holds from the beginning, each other one after the waits before it.
+    /// Returns the lowest score admitted so far. The pool only grows: the first rule applies from the start, and each
+    /// later one after the waits of those before it.
     private func lowestScore(_ stage: PreferredStage) -> Int {
         var (opens, lowest) = (progress.since, Int.max)
         for (number, rule) in stage.rules.enumerated() {
@@ -120,7 +122,7 @@ extension QueuedTicket {
         return lowest
     }
 
-    /// The rings that have been left.
+    /// Returns the rings whose wait has elapsed.
     private func ringsLeft(_ rules: RoutingRules) -> [Ring] {
         guard progress.stage == .own, case .bullseye(let rings) = rules.method else { return [] }
         var end = progress.since
@@ -131,21 +133,21 @@ extension QueuedTicket {
             })
     }
 
-    /// When the ring opened that it is in; nil where the queue has none, or another stage is in force.
+    /// Returns when the current ring opened, or nil if the queue has no rings or the ticket is in another stage.
     func ringSince(_ rules: RoutingRules) -> Instant? {
         requirement.openings?.openRing == nil ? nil : ringsLeft(rules).reduce(progress.since) { $0 + $1.wait }
     }
 
-    /// The skills that are given up for good: a stage for named agents only passes them over.
+    /// The skills that are dropped permanently. A stage for named agents only ignores them while it lasts.
     var droppedSkills: [String] { progress.stage == .own ? unaskedSkills : [] }
 
-    /// The skills that it came with and that are not asked now.
+    /// The skills of the routing request that are not currently required.
     var unaskedSkills: [String] {
         if routing.skills.count == requirement.skills.count { return [] }
         return routing.skills.map(\.skill).filter { name in !requirement.skills.contains { $0.skill == name } }
     }
 
-    /// What is asked after relaxation; nothing where the stage or the queue does not ask.
+    /// Returns the required skills after relaxation. Empty if the stage or the queue ignores skills.
     private func asked(_ rules: RoutingRules, _ left: [Ring]) -> [SkillRequest] {
         switch progress.stage {
         case .direct, .leaving: return []
@@ -162,7 +164,7 @@ extension QueuedTicket {
         return asked == routing.skills ? routing.skills : asked
     }
 
-    /// The times at which a rule changes something.
+    /// Returns the times at which a rule takes effect.
     private func ruleTimes(_ rules: RoutingRules, _ roster: Roster) -> [Instant] {
         var times = rules.cascade.map { entered + $0.after }
         var waits: [TimeSpan] = []
@@ -188,7 +190,7 @@ extension QueuedTicket {
 }
 
 extension CascadeStep {
-    /// What is still asked of these skills.
+    /// Returns the skill requests that remain after this step.
     fileprivate func relaxed(_ asked: [SkillRequest]) -> [SkillRequest] {
         asked.filter { !dropSkills.contains($0.skill) && !(dropSupplementary && $0.isSupplementary) }.map { request in
             var request = request
@@ -201,7 +203,7 @@ extension CascadeStep {
 extension Openings {
     fileprivate init(_ rules: RoutingRules, left: [Ring], opened: [String]) {
         if case .bullseye = rules.method { ring = left.count + 1 }
-        // Rules that were replaced meanwhile open nothing any more.
+        // Groups that were opened by since-replaced rules are no longer open.
         groups = Set(left.flatMap(\.addGroups) + Set(opened).intersection(rules.method.groups)).sorted()
     }
 }

@@ -1,15 +1,15 @@
 public import Primitives
 
-/// A ticket in its line, from `enqueue` to `closed`.
+/// A ticket in a queue, from `enqueue` to `closed`.
 public struct QueuedTicket: Sendable, Equatable {
-    /// The states of offer-protocol section 2; `closed` is the ticket's absence.
+    /// The states of offer-protocol section 2. A `closed` ticket is removed, so that state has no case.
     public enum State: Sendable, Equatable {
         case waiting
-        /// Reserved at an agent who has not said that it rings.
+        /// Offered to an agent who has not yet replied `ringing`.
         indirect case held(Attempt, answerBy: Instant)
         indirect case alerting(Attempt, until: Instant)
         indirect case connected(Attempt, since: Instant)
-        /// A callback whose time in the line, ``QueuedTicket/waitingSince``, is to come.
+        /// A callback that enters the waiting list at ``QueuedTicket/waitingSince``, which is in the future.
         case scheduled
     }
 
@@ -20,11 +20,11 @@ public struct QueuedTicket: Sendable, Equatable {
         public let nonce: UInt64
         public let offered: Instant
         public let approach: Approach
-        /// Why it was given to this agent, until the conversation has heard of it.
+        /// Explains the choice of this agent. Cleared once it has been sent to the conversation.
         public internal(set) var receipt: Shared<Receipt>?
     }
 
-    /// An agent at whom a stage before the queue's own aims; not open while its score is too low.
+    /// An agent that a stage before the queue's own targets. It is not open while its score is too low.
     struct Aim: Sendable, Equatable {
         let agent: AgentID
         var score = 0
@@ -32,15 +32,15 @@ public struct QueuedTicket: Sendable, Equatable {
     }
 
     public let ticket: Ticket
-    /// For the queue's own tables.
+    /// The key in the queue's internal tables.
     let key: TicketKey
     public private(set) var media: MediaType
-    /// The medium in which it came: whose base priority it has, and under which it is counted.
+    /// The medium in which the ticket arrived. It determines the base priority, and statistics count under it.
     public let rankedMedia: MediaType
     public let label: String?
-    /// What the agent who takes it will be.
+    /// The role of the agent who takes the ticket.
     public let role: SegmentRole
-    /// To whom alone it is given; nil: it stands in the line.
+    /// The only agent who can receive the ticket. Nil if it goes through the waiting list.
     public private(set) var assignment: Assignment?
     private var sharedRouting: Shared<RoutingRequest>
     public internal(set) var routing: RoutingRequest {
@@ -48,33 +48,33 @@ public struct QueuedTicket: Sendable, Equatable {
         set { sharedRouting = Shared(newValue) }
     }
     public private(set) var waitingSince: Instant
-    /// When it came into this queue.
+    /// When the ticket entered this queue.
     var entered: Instant
     var progress: StageProgress
-    /// Until when the clock has been looked at.
+    /// The time up to which time-based rules have been applied.
     var asOf: Instant
     public internal(set) var rank: Rank
-    /// Declined where the queue puts such tickets before all others.
+    /// Whether the ticket was declined in a queue that returns such tickets to the front.
     var isFront = false
     public internal(set) var exclusions: Exclusions
     public internal(set) var state: State = .waiting
-    /// What was to be said of its wait when it came; nil where it had none, or nobody could tell.
+    /// The wait estimate at arrival. Nil if the ticket did not wait or no estimate was possible.
     var waitEstimate: ExpectedWait?
-    /// k of the last attempt; counted up, never reused.
+    /// The number of the last attempt, k in the protocol. It only increases.
     public internal(set) var lastAttempt: UInt32 = 0
     /// How earlier attempts ended, oldest first, at most ``finishedLimit``.
     public internal(set) var finished: [FinishedAttempt] = []
 
-    // What follows from the queue's rules at `asOf`.
+    // The following fields are derived from the queue's rules at `asOf`.
 
-    /// What it asks of an agent, in the form in which the line is kept.
+    /// The conditions for an agent, by which the waiting list is indexed.
     var requirement: Requirement
     var aims: [Aim] = []
-    /// Some whom the stage names are to be asked later.
+    /// Whether some agents of the current stage are admitted only later.
     var isPartlyClosed = false
-    /// When a rule changes something next.
+    /// When the next rule takes effect.
     var nextRule: Instant?
-    /// Its customer is not to be called at this hour, or it waits for its service line to open.
+    /// Whether the ticket is outside the callable hours, or waits for its service line to open.
     private(set) var isOutOfHours = false
 
     static let finishedLimit = 100
@@ -102,19 +102,20 @@ public struct QueuedTicket: Sendable, Equatable {
         follow(settings, roster)
     }
 
-    /// From now on its customer is called back; its place stays.
+    /// Turns the ticket into a callback, at the same rank.
     mutating func callBack() { media = .callback }
 
-    /// Nobody was reached: it comes back to the line later, as if it came then; for its owner, if that one called.
+    /// Schedules a callback that reached no customer to wait again from `time`. If its owner made the call, it still
+    /// targets that owner.
     mutating func postpone(until time: Instant, at now: Instant) {
         if attempt?.agent != routing.targets.direct { routing = routing.served }
         finish(.completed, at: now)
-        // Who began it alone has tried: from now on it is a callback like others.
+        // The agent who began the call has had one attempt. From now on it is an ordinary callback.
         assignment = nil
         (state, waitingSince, isFront) = (.scheduled, time, false)
     }
 
-    /// Its time in the line has come.
+    /// Moves a scheduled callback into the waiting list.
     mutating func comeIn(at time: Instant, _ settings: QueueSettings, _ roster: Roster) {
         (state, entered, asOf) = (.waiting, time, time + .microseconds(-1))
         beginStages(at: time, settings)
@@ -128,20 +129,20 @@ public struct QueuedTicket: Sendable, Equatable {
 
     var isConnected: Bool { if case .connected = state { true } else { false } }
 
-    /// Whether it stands in the line.
+    /// Whether the ticket is in the waiting list.
     public var isInLine: Bool { state == .waiting && assignment == nil }
 
-    /// The place in the line of its own queue.
+    /// The ticket's sort key in its queue's waiting list.
     var lineKey: LineKey { LineKey(rank, isFront: isFront) }
 
-    /// Whether this agent is not to be asked, by the time that counts for rules.
+    /// Returns whether the ticket must not be offered to this agent at `asOf`.
     public func excludes(_ agent: AgentID) -> Bool { isOutOfHours || exclusions.excludes(agent, at: asOf) }
     var isResting: Bool { isOutOfHours || exclusions.isResting(at: asOf) }
 
-    /// Some agents of those whom its requirement admits are not to be asked.
+    /// Whether any agent who fulfils the requirement may be excluded.
     var excludesAny: Bool { isOutOfHours || !exclusions.isEmpty || isPartlyClosed }
 
-    /// - Returns: when that changes.
+    /// Updates ``isOutOfHours``, and returns when it next changes.
     mutating func followHours(_ hours: CallableHours?) -> Instant? {
         guard media == .callback, let now = hours?.state(at: asOf) else {
             isOutOfHours = awaitsOpening
@@ -151,20 +152,20 @@ public struct QueuedTicket: Sendable, Equatable {
         return now.until
     }
 
-    /// The skills that are asked while every member may be asked; nil while the stage, a ring or a delay keeps some away.
+    /// The required skills if every member is admitted. Nil while the stage, a ring or a delay excludes some.
     public var askedOfAll: [SkillRequest]? {
         guard let openings = requirement.openings, openings.ring == .max, !isPartlyClosed else { return nil }
         return requirement.skills
     }
 
-    /// It comes back to the line from an agent.
+    /// Returns the ticket from an agent to the waiting list.
     mutating func comeBack(
         _ outcome: FinishedAttempt.Outcome, excludedUntil: Instant?, at time: Instant, _ settings: QueueSettings
     ) {
         if let excludedUntil, let attempt {
             exclusions.exclude(attempt.agent, until: excludedUntil)
         }
-        // Somebody was named while it rang elsewhere: their time begins now.
+        // The targets changed during the offer, so the new stage's clock starts now.
         if let attempt, progress.since > attempt.offered { progress = StageProgress(progress.stage, since: time) }
         finish(outcome, at: time)
         state = .waiting
@@ -172,7 +173,7 @@ public struct QueuedTicket: Sendable, Equatable {
         if outcome.isRefusal { exclusions.refused(at: time) }
     }
 
-    /// The attempt in hand, unless the ticket waits.
+    /// The current attempt; nil while the ticket is waiting or scheduled.
     public var attempt: Attempt? {
         switch state {
         case .waiting, .scheduled: nil
@@ -180,7 +181,7 @@ public struct QueuedTicket: Sendable, Equatable {
         }
     }
 
-    /// When something is to be decided about this ticket though nobody asks.
+    /// When the ticket next needs a decision without any incoming command.
     var timer: Instant? {
         switch state {
         case .waiting: Instant.earlier(exclusions.nextEnd, nextRule)
@@ -214,7 +215,7 @@ public struct QueuedTicket: Sendable, Equatable {
                 ended: time, outcome: outcome, receipt: attempt.receipt))
     }
 
-    /// All attempts when the ticket closes now.
+    /// Returns all attempts as they would be if the ticket closed at `time`.
     func attemptsAtClose(_ time: Instant) -> [FinishedAttempt] {
         var copy = self
         if case .connected = state { copy.finish(.completed, at: time) } else { copy.finish(.withdrawn, at: time) }

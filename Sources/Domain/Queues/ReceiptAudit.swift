@@ -1,11 +1,11 @@
 public import Primitives
 
 extension QueueState {
-    /// What is written down with an offer that is about to be made: of the agents only what is given here.
+    /// Returns the receipt for an offer that is about to be made. Of the agents, it records only `candidates`.
     func receipt(_ cause: Receipt.Cause, _ queued: QueuedTicket, _ candidates: [Receipt.Candidate]) -> Receipt {
         let position = position(of: queued.ticket)
         let behind = position.flatMap { _ in line.all.first(from: queued.lineKey.successor) }
-        // What was declined stands in front of all others, whatever their rank.
+        // Declined tickets at the front precede the others regardless of rank, so their keys are not comparable.
         let next = behind.flatMap { $0.key.isFront == queued.isFront ? $0 : nil }
         let openings = queued.requirement.openings
         var receipt = Receipt(
@@ -21,7 +21,7 @@ extension QueueState {
         return receipt
     }
 
-    /// As an agent compares it with what other queues have for it.
+    /// Returns the rank by which an agent compares the ticket with those of its other queues.
     func rank(_ queued: QueuedTicket, for agent: AgentID) -> Rank {
         queued.rank.withQueueOrder(roster.members[agent]?.queueOrder ?? 0)
     }
@@ -29,29 +29,29 @@ extension QueueState {
 
 /// Recomputes the receipts of a queue from its log (routing-semantics 12).
 ///
-/// The line, the rules and what a ticket asked follow from the events before an offer. How agents stood is no event: of the
-/// candidates, and of the bids that were beaten, only their order is judged.
+/// The waiting list, the rules and a ticket's requirement follow from the events before an offer. Agents' snapshots are
+/// not logged, so the audit checks only the order of the candidates and of the beaten bids.
 public struct ReceiptAudit: Sendable {
-    /// A receipt that is not what the log comes to.
+    /// A receipt that disagrees with the log.
     public struct Flaw: Sendable, Equatable, CustomStringConvertible {
         public let queue: QueueID
         public let ticket: Ticket
         public let attempt: UInt32
-        /// What differs: the receipt's words, then the log's.
+        /// The difference: the receipt's value, then the log's.
         public let detail: String
 
         public var description: String { "queue \(queue), \(ticket), attempt \(attempt): \(detail)" }
     }
 
     private var state: QueueState
-    /// How many were recomputed.
+    /// The number of receipts checked.
     public private(set) var count = 0
     public private(set) var flaws: [Flaw] = []
 
-    /// - Parameter state: that before the first event.
+    /// - Parameter state: the state before the first event.
     public init(_ state: QueueState) { self.state = state }
 
-    /// Takes the next events of the queue, and judges the receipts among them.
+    /// Applies the queue's next events, and checks the receipts in them.
     public mutating func take(_ events: [QueueEvent], at time: Instant) {
         for event in events {
             if case .held(let ticket, let agent, let attempt, _, _, let receipt, _) = event {
@@ -80,7 +80,7 @@ public struct ReceiptAudit: Sendable {
 }
 
 extension Receipt {
-    /// The first field in which another receipt differs, with its value there and here.
+    /// Describes the first field in which another receipt differs, with both values.
     fileprivate func firstDifference(from other: Receipt) -> String {
         for (mine, theirs) in zip(Mirror(reflecting: self).children, Mirror(reflecting: other).children) {
             let (here, there) = ("\(mine.value)", "\(theirs.value)")

@@ -1,14 +1,14 @@
 internal import Primitives
 
-/// New rules of rank on their way into force, a slice of tickets at a time (routing-semantics 1).
+/// Puts new rank rules into force, one slice of tickets at a time (routing-semantics 1).
 ///
-/// Tickets and line are built a second time beside those that are served, and take their place once they are whole. What
-/// is of no more use is taken apart in slices too, since freeing it costs as much as it is long.
+/// A second ticket table and waiting list are built beside the live ones, and replace them when complete. A discarded
+/// pair is also freed in slices, because freeing takes linear time.
 ///
-/// Invariants: `built` holds exactly the queue's tickets before `next`, ranked by `rules`; nothing is built while
-/// something is spent, so that there are never more than two lines.
+/// Invariants: `built` holds exactly the queue's tickets before `next`, ranked by `rules`. Nothing is built until
+/// `spent` is freed, so at most two waiting lists exist.
 struct Reranking: Sendable, Equatable {
-    /// Tickets, and the line of those among them that wait.
+    /// A ticket table with its waiting list.
     struct Ranked: Sendable, Equatable {
         var tickets = TicketTable()
         var line = WaitingLine()
@@ -26,17 +26,18 @@ struct Reranking: Sendable, Equatable {
         }
     }
 
-    /// The most tickets of one slice.
+    /// The most tickets in one slice.
     static let sliceLimit = 128
-    /// From one slice to the next: the loop has others to serve, on each replica.
+    /// The delay between slices, which lets the event loop of each replica serve other entities.
     static let pause = TimeSpan.milliseconds(4)
 
     private(set) var rules: RankRules
-    /// Of the next slice.
+    /// When the next slice runs.
     private(set) var due: Instant
     private var next = TicketKey.least
     private var built = Ranked()
-    /// Neither written nor compared: who began with a snapshot has nothing to free, and only counts along.
+    /// The discarded pair. It is neither encoded nor compared: a replica that started from a snapshot has nothing to
+    /// free, and only counts `spentCount` down.
     private var spent = Ranked()
     private var spentCount: UInt32 = 0
 
@@ -47,25 +48,25 @@ struct Reranking: Sendable, Equatable {
             && left.built == right.built
     }
 
-    /// Whether nothing is left to do in a queue that ranks so.
+    /// Returns whether nothing is left to do, given the rules in force.
     func isOver(under present: RankRules) -> Bool { spentCount == 0 && rules == present }
 
-    /// These rules are wanted instead; what was built for others is given up.
+    /// Switches to other target rules, and discards what was built for the previous ones.
     mutating func turn(to rules: RankRules) {
         guard rules != self.rules else { return }
         self.rules = rules
         if next != .least { startOver(spending: built) }
     }
 
-    /// A ticket of the queue is so now; nil: it is gone.
+    /// Mirrors a change of a live ticket. Nil means that it was removed.
     mutating func follow(_ key: TicketKey, _ queued: QueuedTicket?) {
         guard key < next else { return }
         if let before = built.tickets[key] { built.remove(before) }
         if let queued { built.add(queued, by: rules) }
     }
 
-    /// Does one slice.
-    /// - Returns: what takes the place of `served`, once it is whole.
+    /// Runs one slice.
+    /// - Returns: the replacement for `served`, once it is complete.
     mutating func advance(by count: Int, beside served: Ranked, at time: Instant) -> Ranked? {
         let count = min(max(1, count), Self.sliceLimit)
         due = time + Self.pause
@@ -90,7 +91,7 @@ struct Reranking: Sendable, Equatable {
         (built, next) = (Ranked(), .least)
     }
 
-    /// Writes how far it has come; what was built follows from that and the queue's tickets.
+    /// Writes only the progress. The decoder rebuilds `built` from it and from the queue's tickets.
     func encodeState(into writer: inout ByteWriter) {
         writer.write(rules)
         writer.write(due)

@@ -1,14 +1,14 @@
 internal import Primitives
 
-/// Who belongs to a queue, ready to be looked up.
+/// A queue's members and groups, indexed for lookup.
 struct Roster: Sendable, Equatable {
     private(set) var members: [AgentID: Membership] = [:]
     private var groups: [String: Set<AgentID>] = [:]
-    /// Members, and whoever belongs to a group that a rule may open.
+    /// The members, and the agents of every group that a rule may open.
     private(set) var agents: Set<AgentID> = []
-    /// The distinct delays of members, ascending; none that is zero.
+    /// The members' distinct non-zero delays, in ascending order.
     private(set) var delays: [TimeSpan] = []
-    /// How many members each ring has.
+    /// The number of members in each ring.
     private var ringSizes: [Int: Int] = [:]
 
     init() {}
@@ -21,32 +21,32 @@ struct Roster: Sendable, Equatable {
         for member in members.values { ringSizes[member.ring, default: 0] += 1 }
     }
 
-    /// How many members belong to rings that are not open yet.
+    /// Counts the members of rings that are not open yet.
     func members(beyond openings: Openings) -> Int {
         openings.openRing.map { open in ringSizes.reduce(0) { $1.key > open ? $0 + $1.value : $0 } } ?? 0
     }
 
-    /// Whether the queue's own stage is open to this agent for an interaction that has waited so long.
+    /// Returns whether the queue's own stage admits this agent for a ticket that has waited for `waited`.
     func admits(_ agent: AgentID, to openings: Openings, waited: TimeSpan) -> Bool {
-        // What has just come has waited no time, not even none.
+        // A new ticket's wait is slightly negative, because its `asOf` precedes its arrival.
         if let member = members[agent], member.ring <= openings.ring, member.delay <= max(waited, .zero) { return true }
         return openings.groups.contains { groups[$0]?.contains(agent) ?? false }
     }
 
-    /// The same, as if it had waited for ever.
+    /// Returns whether the agent is admitted once all delays have passed.
     func mayAdmit(_ agent: AgentID, to openings: Openings) -> Bool {
         admits(agent, to: openings, waited: TimeSpan(microseconds: .max))
     }
 }
 
-/// How far the rings and groups of a queue are open to an interaction in the queue's own stage.
+/// The rings and groups that are open to a ticket in the queue's own stage.
 struct Openings: Sendable, Hashable, Comparable {
-    /// Members of this ring and of lower ones.
+    /// Members of this ring and lower ones are admitted.
     var ring = Int.max
-    /// By name, each once.
+    /// Sorted by name, without duplicates.
     var groups: [String] = []
 
-    /// nil where the queue has no rings.
+    /// Nil if the queue has no rings.
     var openRing: Int? { ring == .max ? nil : ring }
 
     static func < (left: Openings, right: Openings) -> Bool {

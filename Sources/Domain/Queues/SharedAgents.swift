@@ -1,21 +1,22 @@
 internal import Primitives
 
-/// What queues that share agents know of each other's pushes (docs/decisions/0034-spoken-for.md).
+/// Tracks the pushes of other queues to shared agents (docs/decisions/0034-spoken-for.md).
 ///
-/// The agent who has been idle longest is the first choice of all its queues, and they hear that it is busy only two commits
-/// after one of them has chosen it. So that one tells the others with the first, and they take the next best where there is one.
+/// The longest idle agent is the first choice of all its queues, and they learn that it is busy only two commits after
+/// one of them has chosen it. That queue therefore notifies the others with the first commit. They treat the agent as
+/// tentatively reserved, and take the next best agent if there is one.
 struct SharedAgents: Sendable, Equatable {
 
-    /// All queues of those who have several.
+    /// The queues of each agent that has several.
     private var queues: [AgentID: [QueueID]] = [:]
     private var pushes: [AgentID: Push] = [:]
 
-    /// Of another queue: on which word of the agent, and of what.
+    /// Another queue's push: the sequence of the snapshot on which it was based, and its medium.
     private struct Push: Sendable, Equatable {
         let sequence: Instant
         let media: MediaType
 
-        /// Other media may interrupt it, or go beside it.
+        /// Other media may interrupt the pushed work or run beside it, unless it rings alone.
         func blocks(_ other: MediaType) -> Bool { other == media || media.ringsAlone }
     }
 
@@ -29,7 +30,7 @@ struct SharedAgents: Sendable, Equatable {
         !pushes.isEmpty && pushes[agent]?.blocks(media) ?? false
     }
 
-    /// How many of those who seem free are spoken for.
+    /// Counts the seemingly free agents who are tentatively reserved.
     func countTentativelyReserved(_ media: MediaType, among free: [AgentID: AgentSnapshot]) -> Int {
         pushes.count { $0.value.blocks(media) && free[$0.key] != nil }
     }
@@ -38,7 +39,7 @@ struct SharedAgents: Sendable, Equatable {
         if sequence >= pushes[agent]?.sequence ?? sequence { pushes[agent] = Push(sequence: sequence, media: media) }
     }
 
-    /// Whatever has become of a push, a later word of the agent counts more; there is one every two seconds.
+    /// A newer snapshot supersedes a push, whatever its outcome. The agent sends one every two seconds.
     mutating func record(_ snapshot: AgentSnapshot) {
         guard !pushes.isEmpty, let push = pushes[snapshot.agent], push.sequence < snapshot.sequence else { return }
         pushes[snapshot.agent] = nil

@@ -18,7 +18,8 @@ public struct TicketCensus: Sendable, Equatable {
 }
 
 extension QueueState {
-    /// Returns when the longest wait began, or `now` if no ticket waits. It scans the line's keys and reads few tickets.
+    /// Returns when the longest wait began, or `now` if no ticket waits. It scans the line's keys and reads few
+    /// tickets.
     public func oldestWaitingSince(at now: Instant) -> Instant {
         var oldest = now
         for queued in offered(endingBy: now + Self.answerTime) {

@@ -1,10 +1,10 @@
 internal import Primitives
 
-/// How a queue's own tables name a ticket: numbers alone, so that copying many costs no look at each.
+/// The key of a ticket in a queue's internal tables. It holds only numbers, so copying needs no reference counting.
 struct TicketKey: Sendable, Hashable, Comparable {
-    /// Of the conversation; others may have the same.
+    /// The hash of the conversation id. Different conversations can collide.
     let hash: UInt64
-    /// Of the ticket's place in the line: no two of a queue share one.
+    /// The sequence number given at enqueue, which is unique in the queue.
     let sequence: UInt64
 
     static let least = TicketKey(hash: 0, sequence: 0)
@@ -16,7 +16,7 @@ struct TicketKey: Sendable, Hashable, Comparable {
     }
 }
 
-/// The tickets of a queue. Each stands behind a reference, so that a change of one does not copy its neighbours.
+/// The tickets of a queue. Each is boxed, so that changing one does not copy its neighbours.
 public struct TicketTable: Sendable, Equatable {
     private var tickets = TreeMap<TicketKey, Shared<QueuedTicket>>()
     public private(set) var census = TicketCensus()
@@ -44,7 +44,7 @@ public struct TicketTable: Sendable, Equatable {
     public var isEmpty: Bool { tickets.isEmpty }
     public var count: Int { tickets.count }
     public var keys: [Ticket] { lazyValues.map(\.ticket) }
-    /// In an order that is the same for whoever reads the queue's log.
+    /// All tickets, in an order that is the same on every replica.
     public var values: [QueuedTicket] { tickets.values.map { $0.value } }
 
     /// The same tickets, each copied only when it is read.
@@ -63,7 +63,7 @@ public struct TicketTable: Sendable, Equatable {
         return found
     }
 
-    /// Visits what this conversation has here, oldest first, until `body` returns false.
+    /// Visits a conversation's tickets, oldest first, until `body` returns false.
     func forEach(of conversation: ConversationID, _ body: (QueuedTicket) -> Bool) {
         let hash = TicketKey.hash(conversation)
         forEach(from: TicketKey(hash: hash, sequence: 0)) { key, queued in
@@ -71,13 +71,13 @@ public struct TicketTable: Sendable, Equatable {
         }
     }
 
-    /// Visits all behind those of this conversation, or all, until `body` returns false.
+    /// Visits the tickets after those of this conversation, or all tickets for nil, until `body` returns false.
     func forEach(after conversation: ConversationID?, _ body: (QueuedTicket) -> Bool) {
         let last = conversation.map { TicketKey(hash: TicketKey.hash($0), sequence: .max) }
         forEach(from: last ?? TicketKey(hash: 0, sequence: 0)) { body($1.value) }
     }
 
-    /// The first `limit`, at least one, of those from this key on.
+    /// Returns up to `limit` tickets, starting at this key. A limit below 1 counts as 1.
     func first(_ limit: Int, from key: TicketKey) -> [QueuedTicket] {
         var found: [QueuedTicket] = []
         forEach(from: key) { _, queued in

@@ -1,22 +1,22 @@
 internal import Primitives
 
-/// Agents who may be given work, in the order in which a queue prefers them; ties by id in byte order.
+/// The agents with free capacity, in the queue's order of preference. Ties go by id in byte order.
 ///
-/// They stand in the list of each skill that they hold, so that a search walks only the shortest list of what is asked, and ends
-/// where nobody better can follow.
+/// Each agent is listed under every skill that it holds. A search walks only the shortest list among the required
+/// skills, and stops when no better candidate can follow.
 struct CandidatePool: Sendable, Equatable {
-    /// What comes first in the lists, before the longest idle.
+    /// The primary sort key of the lists, ahead of idle time.
     enum Merit: Sendable, Equatable {
         case none
-        /// The lowest share of capacity in use; it has lists for each medium.
+        /// The lowest share of capacity in use comes first. Each medium has its own lists.
         case load
-        /// The highest level of the skill of the list.
+        /// The highest level in the list's skill comes first.
         case level
 
         init(_ rules: RoutingRules) {
             switch rules.evaluation {
             case .allSkills, .disregardSkills: self = .none
-            // The window is one of the longest idle.
+            // A candidate window covers the longest idle agents, so its lists are not sorted by level.
             case .bestAvailableSkills: self = rules.candidateWindow == nil ? .level : .none
             case .leastLoaded: self = .load
             }
@@ -30,13 +30,13 @@ struct CandidatePool: Sendable, Equatable {
     }
 
     private struct Entry: Sendable, Comparable {
-        /// The lower, the better.
+        /// Lower is better.
         let cost: Double
         /// The number of interactions that the agent has; 0 unless the queue spreads work.
         let assigned: Int
         let idleSince: Instant
         let agent: AgentID
-        /// Among ``seated``; says nothing about the order.
+        /// The agent's seat in ``skillIndex``. It does not affect the order.
         let seat: Int
 
         static func == (left: Entry, right: Entry) -> Bool {
@@ -58,7 +58,7 @@ struct CandidatePool: Sendable, Equatable {
         }
     }
 
-    /// Whose places a list holds: all, or the holders of a skill.
+    /// Identifies a list: the holders of `skill`, or all agents if that is nil.
     private struct ListKey: Sendable, Hashable {
         let media: MediaType?
         let skill: String?
@@ -67,16 +67,16 @@ struct CandidatePool: Sendable, Equatable {
     }
 
     private(set) var order = Order()
-    /// Those that have lists of their own; nil stands for all.
+    /// The media that have their own lists. Nil stands for the lists that all media share.
     private var media: Set<MediaType?> = [nil]
     private(set) var agents: [AgentID: AgentSnapshot] = [:]
     private var lists: [ListKey: TreeSet<Entry>] = [:]
-    /// All who ever had room, until they are forgotten.
+    /// Every agent that has had free capacity, until ``forget(_:)`` removes it.
     @Boxed private var skillIndex = SkillIndex()
 
     subscript(agent: AgentID) -> AgentSnapshot? { agents[agent] }
 
-    /// From now on agents of this medium are found by these rules.
+    /// Rebuilds the lists if necessary, so that searches for this medium follow these rules.
     mutating func follow(_ rules: RoutingRules, for asked: MediaType) {
         let order = Order(merit: Merit(rules), clock: rules.idleClock, spreads: rules.spread)
         let media = order.merit == .load ? asked : nil
@@ -101,7 +101,7 @@ struct CandidatePool: Sendable, Equatable {
         if let old = agents.removeValue(forKey: agent) { unlist(old) }
     }
 
-    /// As if it had never been there.
+    /// Removes every trace of the agent, including its seat.
     mutating func forget(_ agent: AgentID) {
         leave(agent)
         skillIndex.leave(agent)
@@ -144,11 +144,11 @@ struct CandidatePool: Sendable, Equatable {
             idleSince: snapshot.idleSince(by: order.clock), agent: snapshot.agent, seat: seat)
     }
 
-    /// The list to look through for a requirement; nil where nobody fulfils it.
+    /// Returns the list to search for a requirement, or nil if no agent can fulfil it.
     private func shortestList(for requirement: Requirement) -> (places: TreeSet<Entry>, others: Double)? {
         let media = order.merit == .load ? requirement.media : nil
         guard var shortest = lists[ListKey(media: media, skill: nil)] else { return nil }
-        // What skills beside that of the list may still add to a candidate's merit.
+        // `most - own` is the most that the skills other than the list's can add to a candidate's merit.
         var (isAll, most, own) = (true, 0.0, 0.0)
         for request in requirement.skills {
             guard let holders = lists[ListKey(media: media, skill: request.skill)], let first = holders.first else {
@@ -160,13 +160,14 @@ struct CandidatePool: Sendable, Equatable {
         return (shortest, most - own)
     }
 
-    /// Who has the skills, with or without room; nil where everybody has. Most of a long list may lack one of them, and each look at
-    /// an agent costs far more than one at its seat.
+    /// Returns the seats of the agents with the required skills, free or not; nil if no skill is required. Most agents
+    /// of a long list may lack one skill, and testing a seat is far cheaper than reading an agent's snapshot.
     private func skilled(for requirement: Requirement) -> SkillIndex.Seats? {
         requirement.skills.isEmpty ? nil : skillIndex.seats(with: requirement.skills)
     }
 
-    /// Whom a method of evaluation chooses of those who fulfil a requirement and whom `isAsked` admits (routing-semantics 3).
+    /// Returns the agent that the evaluation method chooses among the eligible agents who fulfil the requirement
+    /// (routing-semantics 3).
     /// - Precondition: the pool follows these rules.
     func best(
         for requirement: Requirement, by rules: RoutingRules, where isEligible: (AgentSnapshot) -> Bool
@@ -186,7 +187,8 @@ struct CandidatePool: Sendable, Equatable {
         return choice.best?.snapshot
     }
 
-    /// The first of those among whom ``best(for:by:where:)`` chose, for its receipt: a few, after a few looks.
+    /// Returns the first few agents among whom ``best(for:by:where:)`` chose, for the receipt. Examines at most four
+    /// times `limit` entries.
     func candidates(
         _ limit: Int, for requirement: Requirement, where isEligible: (AgentSnapshot) -> Bool
     ) -> [AgentSnapshot] {
@@ -206,14 +208,15 @@ struct CandidatePool: Sendable, Equatable {
         return found
     }
 
-    /// How many do not hold a skill.
-    /// - Precondition: the pool follows the rules of the queue for this medium.
+    /// Counts the agents that do not hold a skill.
+    /// - Precondition: the pool follows the queue's rules for this medium.
     func lack(_ skill: String, for media: MediaType) -> Int {
         let media = order.merit == .load ? media : nil
         return agents.count - (lists[ListKey(media: media, skill: skill)]?.count ?? 0)
     }
 
-    /// The highest score of those who are aimed at, fulfil a requirement and whom `isAsked` admits; equal: the longest idle.
+    /// Returns the targeted agent with the highest score who is eligible and fulfils the requirement. The longest idle
+    /// wins a tie.
     func best(
         of aims: [QueuedTicket.Aim], for requirement: Requirement, where isEligible: (AgentSnapshot) -> Bool
     ) -> AgentSnapshot? {
@@ -231,17 +234,17 @@ struct CandidatePool: Sendable, Equatable {
         return best.flatMap { agents[$0.place.agent] }
     }
 
-    /// A choice among candidates who come in the order of a list.
+    /// Tracks the best candidate while a search visits a list in order.
     private struct Choice {
         private let skills: [SkillRequest]
         private let isByLevel: Bool
-        /// How many are looked at.
+        /// The most candidates to compare.
         private let window: Int
         private let others: Double
         private var seen = 0
         private(set) var best: (snapshot: AgentSnapshot, merit: Double, place: Entry)?
 
-        /// - Parameter others: the most that the skills beside that of the list add to a merit.
+        /// - Parameter others: the most that the skills other than the list's can add to a merit.
         init(_ requirement: Requirement, _ rules: RoutingRules, others: Double) {
             skills = requirement.skills
             isByLevel = rules.evaluation == .bestAvailableSkills && !skills.isEmpty
@@ -249,11 +252,11 @@ struct CandidatePool: Sendable, Equatable {
             self.others = others
         }
 
-        /// Whether neither this place nor a later one can be better.
+        /// Returns whether the search can stop, because neither this entry nor a later one can be better.
         func isMade(before place: Entry) -> Bool {
             guard let best else { return false }
             if seen >= window { return true }
-            // Only lists by level bound what follows, and in that of a single skill the longest idle comes first.
+            // Only a list sorted by level bounds later merits. With a single skill, its order also settles ties.
             guard window == .max else { return false }
             let most = others - place.cost
             return most < best.merit || most == best.merit && skills.count == 1
@@ -266,7 +269,7 @@ struct CandidatePool: Sendable, Equatable {
             best = (snapshot, merit, place)
         }
 
-        /// The higher, the better. Averages over the same skills compare as their sums.
+        /// Higher is better. Sums of levels stand in for averages, because all candidates are rated on the same skills.
         private func merit(of snapshot: AgentSnapshot) -> Double {
             isByLevel ? Double(snapshot.skills.levels(of: skills)) : 0
         }

@@ -1,14 +1,15 @@
 internal import Primitives
 
-/// What a waiting ticket asks of an agent. Tickets that ask the same stand in one part of the line.
+/// The conditions that an agent must meet to take a ticket. Tickets with equal requirements share one part of the
+/// waiting list.
 struct Requirement: Sendable, Hashable, Comparable {
     let media: MediaType
     let label: String?
     let skills: [SkillRequest]
-    /// How far the queue is open; nil while the stage aims at named agents.
+    /// The open rings and groups; nil while the stage targets named agents.
     let openings: Openings?
 
-    /// Whether this agent has room, and is skilled.
+    /// Returns whether the agent has the capacity and the skills.
     func isFulfilled(by snapshot: AgentSnapshot) -> Bool {
         snapshot.room.free(media, label) > 0 && snapshot.skills.satisfies(skills)
     }

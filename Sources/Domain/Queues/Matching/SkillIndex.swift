@@ -1,8 +1,9 @@
-/// Agents and their skills, so that nobody is looked at to find those who have what is asked.
+/// Finds the agents who have a set of skills without examining each agent.
 ///
-/// Each has a seat, and each skill a set of seats for each level at which somebody has it: 5,000 agents are 79 words.
+/// Each agent has a seat, which is a bit position. Each skill has a bit set for every level at which an agent holds it.
+/// A set for 5,000 agents takes 79 machine words.
 package struct SkillIndex: Sendable, Equatable {
-    /// Bit b of word w stands for seat 64 w + b.
+    /// A set of seats: bit `b` of word `w` is seat `64 * w + b`.
     struct Seats: Sendable {
         fileprivate var words: [UInt64] = []
 
@@ -27,9 +28,9 @@ package struct SkillIndex: Sendable, Equatable {
     private var seats: [AgentID: Int] = [:]
     private var vacant: [Int] = []
     private var holders: [String: [UInt8: Seats]] = [:]
-    /// By seat, the thousandths of its time that go to other queues; it ends with the last seat that ever had some.
+    /// By seat, the thousandths of the agent's time that go to other queues. Ends at the last seat that ever had any.
     private var otherQueueShares: [Int] = []
-    /// The same by binary digit, the lowest first, so that a sum takes 64 seats at a time.
+    /// The same values as bit planes, least significant first, so that a sum handles 64 seats at a time.
     private var digits: [Seats] = []
     /// The results of ``seats(with:)`` for ``overlap(of:with:)``, until an agent or a skill changes.
     private var cachedSeats: [[SkillRequest]: Seats] = [:]
@@ -39,10 +40,10 @@ package struct SkillIndex: Sendable, Equatable {
 
     package static func == (left: SkillIndex, right: SkillIndex) -> Bool { left.agents == right.agents }
 
-    /// - Returns: its seat, which it has until it leaves.
+    /// - Returns: the agent's seat, which stays the same until the agent leaves.
     @discardableResult package mutating func enter(_ agent: AgentID, _ skills: [HeldSkill]) -> Int {
         if agents[agent] == skills, let seat = seats[agent] { return seat }
-        // Without anybody vacant all seats up to the last are taken.
+        // If no seat is vacant, all seats below `seats.count` are taken.
         let seat = seats[agent] ?? vacant.popLast() ?? seats.count
         let before = agents.updateValue(skills, forKey: agent)
         seats[agent] = seat
@@ -51,7 +52,7 @@ package struct SkillIndex: Sendable, Equatable {
         return seat
     }
 
-    /// The same for one who gives this queue `share` thousandths of its time.
+    /// Enters an agent who gives this queue `share` thousandths of its time.
     package mutating func enter(_ agent: AgentID, _ skills: [HeldSkill], share: Int) {
         setOtherQueueShare(enter(agent, skills), to: max(0, TimeShares.whole - share))
     }
@@ -65,7 +66,7 @@ package struct SkillIndex: Sendable, Equatable {
         vacant.append(seat)
     }
 
-    /// The sum of the shares of those who satisfy all requests, in thousandths of an agent.
+    /// Returns the summed time shares of the agents who satisfy all requests, in thousandths of an agent.
     package func shares(with skills: [SkillRequest]) -> Int {
         shares(of: skills.isEmpty ? nil : seats(with: skills))
     }
@@ -93,7 +94,7 @@ package struct SkillIndex: Sendable, Equatable {
         return sum
     }
 
-    /// Those who satisfy all requests, of which there is one at least.
+    /// Returns the seats of the agents who satisfy all requests. `skills` must not be empty.
     func seats(with skills: [SkillRequest]) -> Seats {
         let asked = skills.map { request in
             (holders[request.skill] ?? [:]).filter { request.admits($0.key) }.map(\.value.words)

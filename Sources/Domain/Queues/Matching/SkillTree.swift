@@ -1,22 +1,22 @@
 internal import Primitives
 
-/// Parts of a line by the skills that they ask, one level for each skill in the order of their names: an agent goes only where it
-/// holds what is asked, however many other combinations there are.
+/// A trie of the waiting list's parts, with one level for each required skill in name order. A search for an agent
+/// follows only the branches of skills that the agent holds, however many other combinations exist.
 struct SkillTree: Sendable, Equatable {
-    /// What asks no further skill.
+    /// The parts that require no further skill.
     private var parts = TreeMap<Requirement, WaitingLine.Part>()
     private var branches = TreeMap<String, SkillTree>()
-    /// The first in the line of all that is below. Not kept at the root, where every change would ask all branches.
+    /// The key of the best ticket in this subtree. The root has none, because each change would scan all its branches.
     private var head: LineKey?
 
     var isEmpty: Bool { parts.isEmpty && branches.isEmpty }
 
-    /// Changes the part of what asks this.
+    /// Changes the part that holds the tickets with this requirement.
     mutating func change(_ requirement: Requirement, _ body: (inout WaitingLine.Part) -> Void) {
         _ = change(requirement, below: requirement.skills[...], body)
     }
 
-    /// - Returns: what stood first in the part or branch that was changed, before and after.
+    /// - Returns: the first key of the changed part or branch, before and after the change.
     private mutating func change(
         _ requirement: Requirement, below skills: ArraySlice<SkillRequest>, _ body: (inout WaitingLine.Part) -> Void
     ) -> (LineKey?, LineKey?) {
@@ -24,7 +24,7 @@ struct SkillTree: Sendable, Equatable {
         if let skill = skills.first?.skill {
             branches.change(skill) { branch in
                 heads.before = branch.head
-                // The same skill may be asked twice, with other levels.
+                // The same skill can be required twice, with different levels.
                 let below = branch.change(requirement, below: skills.drop { $0.skill == skill }, body)
                 branch.followHead(below)
                 heads.after = branch.head
@@ -61,8 +61,8 @@ struct SkillTree: Sendable, Equatable {
         }
     }
 
-    /// Visits the parts that ask nothing but some of these skills, which are in order.
-    /// - Parameter isWanted: asked of the first in the line of many parts before they are looked at.
+    /// Visits the parts that require only a subset of `skills`, which must be sorted.
+    /// - Parameter isWanted: receives the first key of a branch, and returns false to skip the branch.
     func forEachPart(
         within skills: ArraySlice<String>, where isWanted: (LineKey) -> Bool,
         _ body: (Requirement, WaitingLine.Part) -> Void
@@ -79,7 +79,7 @@ struct SkillTree: Sendable, Equatable {
     }
 }
 
-/// What goes from a map once nothing is in it.
+/// A value that is removed from its map when it becomes empty.
 protocol Emptying {
     init()
     var isEmpty: Bool { get }
@@ -89,7 +89,7 @@ extension SkillTree: Emptying {}
 extension TreeMap: Emptying {}
 
 extension TreeMap where Value: Emptying {
-    /// Changes the value of a key: an empty one where there is none, and none is left where it is empty afterwards.
+    /// Changes the value of a key. A missing value starts empty, and a value that ends up empty is removed.
     mutating func change(_ key: Key, _ body: (inout Value) -> Void) {
         guard self[key] != nil else {
             var value = Value()

@@ -1,7 +1,7 @@
 internal import Primitives
 
-/// The place of a ticket in the line of one queue: smaller is served first. It orders as ``Rank`` does there, but for what stands in
-/// front of all others.
+/// The sort key of a ticket in one queue's waiting list; smaller is served first. It orders like ``Rank``, except that
+/// tickets moved to the front precede all others.
 struct LineKey: Sendable, Hashable, Comparable {
     let isFront: Bool
     let key: Int64
@@ -19,7 +19,7 @@ struct LineKey: Sendable, Hashable, Comparable {
         (self.isFront, self.key, self.since, self.sequence) = (isFront, key, since, sequence)
     }
 
-    /// The least that stands behind it.
+    /// The smallest key after this one.
     var successor: LineKey { LineKey(isFront: isFront, key: key, since: since, sequence: max(sequence, sequence &+ 1)) }
 
     static func < (left: LineKey, right: LineKey) -> Bool {
@@ -30,26 +30,27 @@ struct LineKey: Sendable, Hashable, Comparable {
     }
 }
 
-/// What waits in a queue: by rank, and by what is asked, so that an agent looks only at what it may take.
+/// The waiting list of a queue. It is indexed by rank and by requirement, so that a search for an agent examines only
+/// tickets that the agent may take.
 ///
-/// Looking for an agent's best costs one look at each part of the line whose skills the agent holds, and O(log n) for the tickets
-/// in it, whatever stands before them.
+/// Finding an agent's best ticket visits each part whose skills the agent holds, at O(log n) for the tickets in it.
+/// Higher-ranked tickets in other parts add no cost.
 struct WaitingLine: Sendable, Equatable {
-    /// What waits and asks the same, by rank.
+    /// The waiting tickets with one requirement, by rank.
     typealias Part = TreeMap<LineKey, Waiting>
 
     struct Waiting: Sendable, Equatable {
         let ticket: TicketKey
-        /// Some agent is not asked now.
+        /// Whether the ticket currently excludes any agent.
         let excludes: Bool
     }
 
     private(set) var all = TreeMap<LineKey, TicketKey>()
-    /// Callbacks that are not to be made at this hour.
+    /// The number of tickets that are held back at this hour (``QueuedTicket/isOutOfHours``).
     private(set) var outOfHours = 0
-    /// What the queue's own stage offers.
+    /// The tickets in the queue's own stage.
     private var open = SkillTree()
-    /// What a stage before it aims at an agent.
+    /// The tickets in an earlier stage, by the agents that they target.
     private var aimed = TreeMap<AgentID, TreeMap<Requirement, Part>>()
 
     mutating func enter(_ queued: QueuedTicket) {
@@ -64,7 +65,7 @@ struct WaitingLine: Sendable, Equatable {
         change(queued) { $0.remove(queued.lineKey) }
     }
 
-    /// A ticket has changed, which may stand in the line before, afterwards, or both.
+    /// Updates the indexes for a changed ticket, which may be waiting before the change, after it, or both.
     mutating func replace(_ before: QueuedTicket, by after: QueuedTicket) {
         if before.isInLine, after.isInLine, before.lineKey == after.lineKey, before.requirement == after.requirement,
             before.aims == after.aims, before.excludesAny == after.excludesAny,
@@ -89,10 +90,10 @@ struct WaitingLine: Sendable, Equatable {
         return found
     }
 
-    /// Whether something that waits aims at this agent.
+    /// Returns whether a waiting ticket targets this agent.
     func aims(at agent: AgentID) -> Bool { aimed[agent] != nil }
 
-    /// What aims at this agent, in the order of the line.
+    /// Returns the tickets that target this agent, in waiting order.
     func aiming(at agent: AgentID) -> [TicketKey] {
         var found: [Part.Element] = []
         aimed[agent]?.forEach { _, part in
@@ -102,10 +103,10 @@ struct WaitingLine: Sendable, Equatable {
         return found.sorted { $0.key < $1.key }.map(\.value.ticket)
     }
 
-    /// Everybody whom something that waits aims at.
+    /// All agents that a waiting ticket targets.
     var aimedAt: [AgentID] { aimed.keys }
 
-    /// The first that this agent may take: of parts that `isOpen`, none that `isExcluded`.
+    /// Returns the best ticket that this agent may take: its part passes `isOpen`, and it is not `isExcluded`.
     func first(
         for snapshot: AgentSnapshot, in isOpen: (Requirement) -> Bool, unless isExcluded: (TicketKey) -> Bool
     ) -> TicketKey? {
@@ -121,7 +122,7 @@ struct WaitingLine: Sendable, Equatable {
         return best?.value.ticket
     }
 
-    /// The first `limit` that this agent may take, in order.
+    /// Returns the best `limit` tickets that this agent may take, in order.
     func first(
         _ limit: Int, for snapshot: AgentSnapshot, in isOpen: (Requirement) -> Bool,
         unless isExcluded: (TicketKey) -> Bool
@@ -142,7 +143,7 @@ struct WaitingLine: Sendable, Equatable {
         return found.sorted { $0.key < $1.key }.prefix(limit).map(\.value.ticket)
     }
 
-    /// The parts that aim at this agent, and those that ask no skill which it does not hold.
+    /// Visits the parts that target this agent, and those that require only skills that the agent holds.
     private func forEachPart(
         of snapshot: AgentSnapshot, where isWanted: (LineKey) -> Bool, _ body: (Requirement, Part) -> Void
     ) {
