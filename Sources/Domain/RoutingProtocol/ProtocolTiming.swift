@@ -4,17 +4,17 @@ public import Primitives
 public enum ProtocolTiming {
     /// How long bids are collected before the best one is taken (offer-protocol section 4).
     public static let bidWindow = TimeSpan.milliseconds(20)
-    /// How often `available` and `status?` are said again.
+    /// The interval at which `available` and `status?` are repeated.
     public static let reannouncement = TimeSpan.seconds(2)
-    /// Words that are said again are said on multiples of this, up to that much early: those of many agents go to another node in
-    /// one piece, and wake it once.
+    /// Repeats are rounded down to a multiple of this. Those of many agents then reach another node in one batch, and
+    /// wake it once.
     package static let announcementStep = TimeSpan.milliseconds(100)
 }
 
 extension DecisionContext {
     /// How long bids are collected.
     package var bidWindow: TimeSpan { hasInstantDelivery ? .zero : ProtocolTiming.bidWindow }
-    /// When to say again what may have been lost.
+    /// When to repeat the soft messages, which may have been lost.
     package var nextAnnouncement: Instant {
         if hasInstantDelivery { return .distantFuture }
         let latest = now + ProtocolTiming.reannouncement

@@ -2,10 +2,10 @@ package import JSONDocuments
 internal import Primitives
 package import Routing
 
-/// The stages of a queue and its own method (routing-semantics 4). Whether the queues and groups that they name exist is the
-/// caller's question.
+/// Reads a queue's stages and routing method (routing-semantics 4). The caller checks that the queues and groups that
+/// they name exist.
 extension RuleReading {
-    /// - Parameter note: is told what does not go together, with a pointer from the place of `value`.
+    /// - Parameter note: receives each conflict between fields, with a JSON pointer relative to `value`.
     package static func routing(
         _ value: JSONValue?, over base: RoutingRules, note: (String, String) -> Void
     ) -> RoutingRules {
@@ -93,7 +93,7 @@ extension RuleReading {
         return overflow
     }
 
-    /// Where a member stands in a queue.
+    /// Reads an agent's membership of a queue.
     package static func membership(_ item: JSONValue, of agent: AgentID) -> Membership {
         var member = Membership(agent)
         if let ring = item["ring"]?.integer { member.ring = Int(ring) }
@@ -102,7 +102,7 @@ extension RuleReading {
         return member
     }
 
-    /// Agents whom an interaction prefers; whether they exist is the caller's question.
+    /// Reads an interaction's preferred agents. The caller checks that they exist.
     package static func preferredAgents(_ value: JSONValue?) -> [PreferredAgent] {
         (value?.list ?? []).map { item in
             PreferredAgent(AgentID(item["agent"]?.text ?? ""), score: Int(item["score"]?.integer ?? 100))

@@ -2,8 +2,8 @@ package import JSONDocuments
 package import Primitives
 package import Routing
 
-/// Rules of routing in JSON, as the API and scenario files have them. The value has been found to have its shape; what is absent
-/// stays as it was.
+/// Reads routing rules from the JSON of the API and of scenario files. The value must have passed its schema. An absent
+/// member keeps its previous value.
 package enum RuleReading {
     package static func media(_ value: JSONValue?) -> MediaType? { value?.text.flatMap { MediaType(name: $0) } }
 
@@ -23,7 +23,7 @@ package enum RuleReading {
         }
     }
 
-    /// A skill that is asked.
+    /// Reads a required skill.
     package static func request(_ item: JSONValue) -> SkillRequest {
         SkillRequest(
             skill: item["skill"]?.text ?? "", minimum: level(item["minimumProficiency"]),
@@ -32,7 +32,7 @@ package enum RuleReading {
 
     package static func names(_ value: JSONValue?) -> [String] { (value?.list ?? []).compactMap(\.text) }
 
-    /// One value for each medium that is named.
+    /// Reads one value for each medium that the object names.
     package static func perMedia<Value>(_ value: JSONValue?, _ read: (JSONValue) -> Value?) -> [MediaType: Value] {
         var values: [MediaType: Value] = [:]
         for member in value?.members ?? [] where member.value != .null {

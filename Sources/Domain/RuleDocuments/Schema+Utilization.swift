@@ -14,14 +14,15 @@ extension Schema {
                 "With mode weighted; by default 25 of chat, message and social, else 100."),
             .optional(
                 "reserveAfterSeconds", .number(0...31_536_000, step: 0.001),
-                "Once one has waited so long that an agent could take if it were free of other media, and is the first of those, the agent takes no other medium before it. Absent: never."
+                "Once one has waited so long that an agent could take if it were free of other media, and is the "
+                    + "first of those, the agent takes no other medium before it. Absent: never."
             ),
             .optional(
                 "afterContactWorkBlocks", .choice(["all", "slot"]),
                 "What after-contact work keeps away: every offer, or another one of its medium."),
         ]))
 
-    /// How much agents handle at once (routing-semantics 6). What is absent stays as it is without the document.
+    /// How much agents handle at once (routing-semantics 6). An absent member keeps its inherited value.
     package static let utilization = Schema.named(
         "Utilization",
         .object([

@@ -134,7 +134,8 @@ struct DMNTableReader {
         table.outputs.append(column)
     }
 
-    /// Returns a column's attribute and its listed values. Of several possible types, it picks the one that fits most cells.
+    /// Returns a column's attribute and its listed values. Of several possible types, it picks the one that fits most
+    /// cells.
     private mutating func infer(
         _ name: String, type: String?, recorded: RuleAttribute?, allowed: XMLElement?, cells: [String],
         fits: (RuleAttribute, String) -> Bool

@@ -117,8 +117,8 @@ package final class CompiledTable: Sendable {
         let policy = table.hitPolicy
         guard policy == .unique || (policy == .any && results[first] != results[second]) else { return nil }
         let rule = policy == .unique ? "allows only one" : "needs them to have the same outputs"
-        return
-            "Rows \(rowNumbers[first]) and \(rowNumbers[second]) both match, but the hit policy “\(policy.rawValue)” \(rule)"
+        let rows = "Rows \(rowNumbers[first]) and \(rowNumbers[second])"
+        return "\(rows) both match, but the hit policy “\(policy.rawValue)” \(rule)"
     }
 
     /// Adds in units of the last decimal place where possible, so that 0.1 + 0.2 is 0.3.

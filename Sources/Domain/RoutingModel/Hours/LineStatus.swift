@@ -33,7 +33,8 @@ extension RoutingRequest {
     }
 
     /// Updates the closing and opening times, unless the request already has a newer status of its line.
-    /// - Parameter mayClose: false if the interaction has just come from another queue, perhaps because of this closing.
+    /// - Parameter mayClose: false if the interaction has just come from another queue, perhaps because of this
+    ///   closing.
     package mutating func follow(_ status: LineStatus, at now: Instant, mayClose: Bool) {
         guard let before = line, status.supersedes(before, at: now) else { return }
         line = status

@@ -1,17 +1,17 @@
 public import Primitives
 
-/// What callers choose by a key of their telephone: another menu, or how they are routed.
+/// An option of a keypad menu. It leads to a submenu, or decides how the call is routed.
 public struct MenuOption: Sendable, Equatable {
     /// 1 to 9.
     public var digit: UInt8
     public var name: String
-    /// nil: as the service line has it.
+    /// Nil uses the service line's queue.
     public var queue: QueueID?
-    /// Asked beside those of the line.
+    /// Required in addition to the service line's skills.
     public var skills: [SkillRequest]
-    /// nil: as the service line has it.
+    /// Nil uses the service line's priority.
     public var priority: Int32?
-    /// The menu behind it; empty: a final choice.
+    /// The submenu; empty for a final choice.
     public var options: [MenuOption]
 
     public static let levelLimit = 4
@@ -25,24 +25,24 @@ public struct MenuOption: Sendable, Equatable {
         (self.priority, self.options) = (priority, options)
     }
 
-    /// This one and all behind it, each with its place in the document.
+    /// Returns this option and all below it, each with its JSON pointer.
     package func all(at pointer: String) -> [(pointer: String, option: MenuOption)] {
         [(pointer, self)] + options.enumerated().flatMap { $0.element.all(at: "\(pointer)/menu/options/\($0.offset)") }
     }
 }
 
 extension ServiceLine {
-    /// Why keys lead to no final choice.
+    /// Why a sequence of keys does not lead to a final choice.
     public enum NoChoice: Error, Equatable {
         case noMenu
-        /// The key at this place stands for nothing.
+        /// The key at this index matches no option.
         case unknown(place: Int)
-        /// One of these keys is still to follow.
+        /// The sequence ends at a submenu, which has these keys.
         case unfinished([UInt8])
     }
 
-    /// The options on the way to the final choice.
-    /// - Parameter keys: as they were pressed.
+    /// Returns the options on the path to the final choice.
+    /// - Parameter keys: the keys in the order pressed.
     public func choices(_ keys: [UInt8]) throws(NoChoice) -> [MenuOption] {
         guard !menu.isEmpty else { throw .noMenu }
         var (way, options): ([MenuOption], [MenuOption]) = ([], menu)
@@ -55,7 +55,7 @@ extension ServiceLine {
         return way
     }
 
-    /// Everything that its menus offer, each with its place in the document.
+    /// All options of all menu levels, each with its JSON pointer.
     package var allOptions: [(pointer: String, option: MenuOption)] {
         menu.enumerated().flatMap { $0.element.all(at: "/menu/options/\($0.offset)") }
     }

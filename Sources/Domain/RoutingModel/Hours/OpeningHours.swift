@@ -1,13 +1,13 @@
 public import Primitives
 
-/// When something is open, by the wall clocks of a zone (routing-semantics 11).
+/// Opening hours in the local time of a zone (routing-semantics 11).
 // api: blank=.init(zone: "", openings: [])
 public struct OpeningHours: Sendable, Equatable, WireValue {  // wire: since=23
-    /// A span of time, once or again and again.
+    /// A period of time, which may recur.
     public struct Opening: Sendable, Hashable {
         public var start: CivilTime
         public var end: CivilTime
-        /// nil: once.
+        /// Nil if it occurs once.
         public var recurrence: Recurrence?
 
         public init(start: CivilTime, end: CivilTime, recurrence: Recurrence? = nil) {
@@ -22,12 +22,12 @@ public struct OpeningHours: Sendable, Equatable, WireValue {  // wire: since=23
 
     public init(zone: String, openings: [Opening]) { (self.zone, self.openings) = (zone, openings) }
 
-    /// How far ahead a change is looked for.
+    /// How far ahead to search for the next opening.
     private static let horizon: Int64 = 366 * CivilTime.dayLength
-    /// Openings that follow each other without a gap.
+    /// The most back-to-back openings to follow in the search for a closing time.
     private static let chained = 100
 
-    /// Whether it is open, and until when that holds; nil where nothing changes within a year.
+    /// Returns whether it is open, and until when that state lasts; nil if no change is found within a year.
     public func state(at now: Instant, _ offsets: ZoneOffsets) -> (isOpen: Bool, until: Instant?) {
         guard var end = end(of: now, offsets) else { return (false, nextOpening(after: now, offsets)) }
         for _ in 0..<Self.chained {
@@ -62,13 +62,13 @@ public struct OpeningHours: Sendable, Equatable, WireValue {  // wire: since=23
         return merged
     }
 
-    /// The latest end of what is open at this moment.
+    /// Returns the latest end among the openings that contain `now`.
     private func end(of now: Instant, _ offsets: ZoneOffsets) -> Instant? {
         let clock = offsets.wallClock(at: now)
         var latest: Instant?
         for opening in openings {
             let length = opening.end.seconds - opening.start.seconds
-            // A day more on either side, since clocks may have been changed meanwhile.
+            // Search one more day on each side, because the zone's offset may have changed in between.
             let earliest = CivilTime(seconds: clock.seconds - length - CivilTime.dayLength)
             let horizon = CivilTime(seconds: clock.seconds + CivilTime.dayLength)
             opening.forEach(notBefore: earliest, until: horizon, in: offsets) { start in

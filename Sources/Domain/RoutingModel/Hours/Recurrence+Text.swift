@@ -1,7 +1,7 @@
 internal import Primitives
 
 extension Recurrence {
-    /// Why a text is no rule that this version follows.
+    /// Why a text is not a supported recurrence rule.
     public struct Mistake: Error, Equatable {
         public let text: String
     }
@@ -89,7 +89,7 @@ extension Recurrence {
         return Weekday(Int64(day), place: Int64(place))
     }
 
-    /// A day, or a time by the wall clock of the schedule.
+    /// Parses a date, or a date and time in the schedule's zone.
     private static func until(_ value: String) throws(Mistake) -> CivilTime {
         guard let parts = value.wholeMatch(of: /(\d{4})(\d\d)(\d\d)(?:T(\d\d)(\d\d)(\d\d))?/)?.output,
             let year = Int64(parts.1), let month = Int64(parts.2), let day = Int64(parts.3)

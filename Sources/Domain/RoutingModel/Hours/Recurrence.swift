@@ -1,6 +1,7 @@
 public import Primitives
 
-/// On which days something recurs (RFC 5545, section 3.3.10), by a wall clock in no zone. The time of day is that of the start.
+/// The days on which an opening recurs (RFC 5545, section 3.3.10), in local time without a zone. The time of day comes
+/// from the start.
 ///
 /// Parts that choose a time of day (`BYHOUR` and so on) are not supported.
 public struct Recurrence: Sendable, Hashable {
@@ -11,7 +12,7 @@ public struct Recurrence: Sendable, Hashable {
         case yearly = "YEARLY"
     }
 
-    /// A weekday, from 0 for Monday; each of a month or year, or the nth, from its end when negative.
+    /// A weekday, from 0 for Monday. `place` selects the nth in a month or year, from the end if negative; nil is all.
     struct Weekday: Sendable, Hashable {
         var day: Int64
         var place: Int64?
@@ -41,17 +42,17 @@ public struct Recurrence: Sendable, Hashable {
     var yearDays: Set<Int64> = []
     var weeks: Set<Int64> = []
     var weekdays: Set<Weekday> = []
-    /// Which of the days of a period count, from 1; from the end when negative.
+    /// BYSETPOS: selects among a period's matching days, from 1; from the end when negative.
     package var places: Set<Int64> = []
     /// The first day of a week, from 0 for Monday.
     var weekStart: Int64 = 0
 
     init(_ frequency: Frequency, text: String) { (self.frequency, self.text) = (frequency, text) }
 
-    /// Visits its times from `start` on in order, `start` itself only if the rule has it, until `body` returns false or
-    /// `horizon` is reached.
+    /// Visits the occurrences from `start` on in order, until `body` returns false or `horizon` is reached. `start`
+    /// itself counts only if it matches the rule.
     /// - Parameters:
-    ///   - earliest: nothing before this is visited, and as much of it as possible skipped.
+    ///   - earliest: earlier occurrences are not visited, and are skipped without computing them where possible.
     ///   - offsets: the zone by which an UNTIL in UTC is converted.
     public func forEach(
         from start: CivilTime, notBefore earliest: CivilTime, until horizon: CivilTime,
@@ -78,7 +79,7 @@ public struct Recurrence: Sendable, Hashable {
         }
     }
 
-    /// Whether it comes true at all, leap years and all.
+    /// Returns whether the rule has any occurrence. The search is long enough to cover leap years.
     public func happens(from start: CivilTime) -> Bool {
         var happens = false
         let horizon = CivilTime(seconds: start.seconds + 41 * 366 * CivilTime.dayLength)
@@ -92,7 +93,7 @@ public struct Recurrence: Sendable, Hashable {
 
     private var isCounted: Bool { if case .count = end { true } else { false } }
 
-    /// With what the start says where the rule names no day.
+    /// Returns the rule with its days taken from `start`, if it names none.
     private func completed(from start: CivilTime) -> Recurrence {
         guard monthDays.isEmpty, yearDays.isEmpty, weeks.isEmpty, weekdays.isEmpty else { return self }
         var rule = self
@@ -111,7 +112,7 @@ public struct Recurrence: Sendable, Hashable {
 
     private func weekBegin(_ time: CivilTime) -> Int64 { time.day - (time.weekday - weekStart + 7) % 7 }
 
-    /// The number of a period that begins no later than the one that holds `earliest`.
+    /// Returns the number of a period that begins no later than the one that contains `earliest`.
     private func firstPeriod(from start: CivilTime, for earliest: CivilTime) -> Int64 {
         guard earliest > start else { return 0 }
         let (first, then) = (start.date, earliest.date)
@@ -146,7 +147,7 @@ public struct Recurrence: Sendable, Hashable {
         return days.indices.filter(chosen.contains).map { days[$0] }
     }
 
-    /// A week has its number in the year of its fourth day, also for those of its days that lie in another year.
+    /// A week is numbered in the year of its fourth day, even if some of its days fall in another year.
     private func isInWeeks(_ time: CivilTime) -> Bool {
         let fourth = weekBegin(time) + 3
         let january = CivilTime(day: fourth).date.year * 12
@@ -171,7 +172,7 @@ public struct Recurrence: Sendable, Hashable {
         }
         if !weeks.isEmpty, !isInWeeks(time) { return false }
         guard !weekdays.isEmpty else { return true }
-        // Places count in the month, but for a year of all months.
+        // A weekday's ordinal counts within the month, or within the year for a yearly rule without BYMONTH.
         let span = frequency == .yearly && months.isEmpty ? year : month
         return weekdays.contains { weekday in
             guard weekday.day == time.weekday else { return false }
@@ -186,7 +187,7 @@ extension CivilTime {
     /// From 0 for Monday.
     var weekday: Int64 { ((day + 3) % 7 + 7) % 7 }
 
-    /// The days of a month that is counted from year 0.
+    /// Returns the days of a month, given its number counted from January of year 0.
     fileprivate static func month(_ number: Int64) -> Range<Int64> {
         func first(_ number: Int64) -> Int64 {
             let month = (number % 12 + 12) % 12

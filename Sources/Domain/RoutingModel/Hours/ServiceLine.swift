@@ -1,29 +1,29 @@
 public import Primitives
 
-/// Opening hours with a name, as the centre keeps them.
+/// Named opening hours, as the configuration stores them.
 // api: name=Schedule blank=.init(name: "", hours: OpeningHours(zone: "", openings: []))
 public struct ScheduleDocument: Sendable, Equatable, WireValue {  // wire: since=23
     public var name: String  // api: .name required
     public var hours: OpeningHours  // api: inline
 
-    /// Openings of one schedule.
+    /// The most openings in one schedule.
     public static let openingLimit = 100
 
     public init(name: String, hours: OpeningHours) { (self.name, self.hours) = (name, hours) }
 }
 
-/// Where customers come in: numbers and addresses, the queue behind them, and what happens instead while it is closed
+/// An entry point for customers: its numbers and addresses, its queue, and the action while it is closed
 /// (routing-semantics 11).
 // api: blank=.init(name: "", queue: QueueID("")) validated
 public struct ServiceLine: Sendable, Equatable, WireValue {  // wire: since=23
-    /// What becomes of a customer who is not let in.
+    /// The action for a customer whom the line does not admit.
     public enum Action: Sendable, Equatable, WireValue {  // wire: since=23
-        /// Told this, and no more.
+        /// Gives the customer this message and nothing else.
         case message(String)  // wire: tag=1
         case queue(QueueID)  // wire: tag=2
-        /// To a number outside.
+        /// Transfers to an external number.
         case number(String)  // wire: tag=3
-        /// Offered a callback.
+        /// Offers a callback.
         case callback  // wire: tag=4
         case end  // wire: tag=0
     }
@@ -81,14 +81,14 @@ public struct ServiceLine: Sendable, Equatable, WireValue {  // wire: since=23
 
     public init(name: String, queue: QueueID) { (self.name, self.queue) = (name, queue) }
 
-    /// All that it may do with a customer instead of letting it in, each with its place in the document.
+    /// All the line's actions for customers that it does not admit, each with its JSON pointer.
     public var actions: [(pointer: String, action: Action)] {
         [("/closedAction", closedAction)] + (emergency.map { [("/emergency/action", $0.action)] } ?? [])
             + specialDays.enumerated().map { ("/specialDays/\($0.offset)/action", $0.element.action) }
     }
 }
 
-/// How a service line receives customers at a moment.
+/// The state of a service line at one moment.
 public struct Reception: Sendable, Equatable {
     public enum State: String, Sendable, CaseIterable {
         case open
@@ -98,24 +98,24 @@ public struct Reception: Sendable, Equatable {
     }
 
     public var state: State
-    /// nil while it is open.
+    /// Nil while the line is open.
     public var action: ServiceLine.Action?
-    /// Of the special day.
+    /// The name of the special day.
     public var name: String?
-    /// When that changes; nil where nobody knows, or nothing changes within a year.
+    /// When the state changes; nil if that is unknown or more than a year away.
     public var until: Instant?
 }
 
 extension ServiceLine {
-    /// An emergency comes before a special day, and that before the business hours.
-    /// - Parameter hours: those of `schedule`.
+    /// Returns the line's state. An emergency overrides a special day, which overrides the business hours.
+    /// - Parameter hours: the hours of `schedule`.
     public func reception(at now: Instant, _ hours: OpeningHours?, _ offsets: ZoneOffsets) -> Reception {
         if let emergency, emergency.isActive { return Reception(state: .emergency, action: emergency.action) }
         let days = specialDays.map { day in
             (day, OpeningHours(zone: hours?.zone ?? "", openings: [day.span]).state(at: now, offsets))
         }
         if let place = days.firstIndex(where: { $0.1.isOpen }) {
-            // One that stands before it in the list may begin earlier than it ends.
+            // A special day earlier in the list may begin before this one ends.
             let until = days[...place].compactMap(\.1.until).min()
             return Reception(state: .specialDay, action: days[place].0.action, name: days[place].0.name, until: until)
         }

@@ -1,9 +1,9 @@
 public import Primitives
 
-/// What the centre's configuration says of one agent, with the queues that it is a member of.
+/// The configuration of one agent, with the queues that it is a member of.
 // api: name=Agent
 public struct AgentSettings: Sendable, Equatable, WireValue {  // wire: since=23
-    /// The configuration version that last touched this agent; 0 while it is not configured.
+    /// The configuration version that last changed this agent; 0 while it is not configured.
     public var version: UInt64
     public var name: String  // api: .name required
     public var division: String  // api: .identifier omitDefault
@@ -49,7 +49,7 @@ extension AgentSettings {
     public var knowsDivision: Bool { !isDeleted || reconnect == .zero }
 }
 
-/// What an agent says of its own availability.
+/// The availability that an agent has set.
 public enum Presence: UInt8, Sendable, CaseIterable, CustomStringConvertible, WireValue {  // wire: since=23
     case available = 0
     case busy = 1

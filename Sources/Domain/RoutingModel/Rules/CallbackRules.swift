@@ -3,9 +3,9 @@ public import Primitives
 
 /// Who dials, once an agent has accepted a callback (routing-semantics 8).
 public enum DialMode: String, Sendable, CaseIterable, WireValue {  // wire: since=23
-    /// The centre, at once.
+    /// The system dials at once.
     case agentFirst  // wire: tag=0
-    /// The agent, after a look at what is known of the customer.
+    /// The agent dials after reviewing the customer's details.
     case preview  // wire: tag=1
 }
 
@@ -42,17 +42,17 @@ public struct CallbackRules: Sendable, Equatable, WireValue {  // wire: since=23
     }
 }
 
-/// When customers may be called, by the wall clocks of a zone as the node knew them that told it.
+/// The hours in which customers may be called, with the zone's offsets as the sending node knew them.
 public struct CallableHours: Sendable, Equatable, WireValue {
     public var hours: OpeningHours
     public var offsets: ZoneOffsets
 
     public init(_ hours: OpeningHours, _ offsets: ZoneOffsets = .utc) { (self.hours, self.offsets) = (hours, offsets) }
 
-    /// The years 0 to 9999, in seconds since 1970: what calendars are made for.
+    /// The years 0 to 9999 in seconds since 1970, which is the range that the calendar code supports.
     private static let years: ClosedRange<Int64> = -62_167_219_200...253_402_300_799
 
-    /// Whether customers may be called, and until when that holds.
+    /// Returns whether customers may be called, and until when that state lasts.
     package func state(at now: Instant) -> (isOpen: Bool, until: Instant?) {
         guard Self.years.contains(now.microseconds / 1_000_000) else { return (true, nil) }
         return hours.state(at: now, offsets)

@@ -1,6 +1,6 @@
 public import Primitives
 
-/// What a declined offer does to the agent (routing-semantics 5).
+/// The effect of a declined offer on the agent (routing-semantics 5).
 public enum DeclineAction: String, Sendable, CaseIterable, WireValue {  // wire: since=23
     case stayAvailable  // wire: tag=0
     case notResponding  // wire: tag=1
@@ -8,15 +8,15 @@ public enum DeclineAction: String, Sendable, CaseIterable, WireValue {  // wire:
 
 /// Where a declined interaction goes (routing-semantics 5).
 public enum DeclineReturn: String, Sendable, CaseIterable, WireValue {  // wire: since=23
-    /// To its rank.
+    /// Back to its rank.
     case rank  // wire: tag=0
-    /// Before all others of its queue.
+    /// To the front of its queue.
     case front  // wire: tag=1
 }
 
-/// What becomes of an interaction whose agent is lost for too long (routing-semantics 5).
+/// The action for an interaction whose agent is disconnected for too long (routing-semantics 5).
 public enum OnAgentLost: String, Sendable, CaseIterable, WireValue {  // wire: since=23
-    /// It waits for the next one, as long as it has.
+    /// It waits for another agent, and keeps its age.
     case requeue  // wire: tag=0
     case end  // wire: tag=1
 }
@@ -42,6 +42,6 @@ public struct OfferRules: Sendable, Equatable, WireValue {  // wire: since=23
         self.afterContactWork = afterContactWork
     }
 
-    /// How long an offer of this medium rings.
+    /// Returns how long an offer of this medium rings.
     public func alert(_ media: MediaType) -> TimeSpan { alert[media] ?? media.defaultAlert }
 }

@@ -1,9 +1,9 @@
 public import Primitives
 
-/// What the centre's configuration says of one queue, with its members.
+/// The configuration of one queue, with its members.
 // api: name=Queue validated
 public struct QueueSettings: Sendable, Equatable, WireValue {  // wire: since=23
-    /// The configuration version that last touched this queue; an older one never replaces a newer.
+    /// The configuration version that last changed this queue. An older version never replaces a newer one.
     public var version: UInt64
     public var name: String  // api: .name required
     public var division: String  // api: .identifier omitDefault
@@ -23,7 +23,7 @@ public struct QueueSettings: Sendable, Equatable, WireValue {  // wire: since=23
     public var overflow: Overflow?  // api: .overflow then=.whenClosing
     /// Whether, and how, customers are called back.
     public var callback = CallbackRules()  // api: .object(CallbackRules.json) omitDefault
-    /// Those of the schedule that ``callback`` names.
+    /// The hours of the schedule that ``callback`` names.
     public var callableHours: CallableHours?
     /// How long one occupies an agent, for expected waits, until five were seen in half an hour.
     // api: .perMedia("AssumedHandleSeconds", .seconds(1...86_400)) name=assumedHandleSeconds omitDefault
@@ -31,7 +31,7 @@ public struct QueueSettings: Sendable, Equatable, WireValue {  // wire: since=23
     /// How long after its end a conversation with a threadKey goes on when its customer writes again.
     public var threading: [MediaType: TimeSpan] = [:]  // api: .threadingHours name=threadingHours omitDefault
     public var members: [Membership]  // wire: limit=Self.memberLimit
-    /// Those that the rules name.
+    /// The groups that the routing rules refer to.
     public var groups: [AgentGroup]  // wire: limit=Self.groupLimit
 
     public init(
@@ -54,26 +54,26 @@ public struct QueueSettings: Sendable, Equatable, WireValue {  // wire: since=23
         self.groups = groups
     }
 
-    /// Within what time interactions of a medium are to be answered; nil where there is no goal.
+    /// Returns the service level's target answer time for a medium, or nil if there is none.
     public func answerTime(of media: MediaType) -> TimeSpan? {
         serviceLevel.first { $0.media == media }.map { .seconds($0.seconds) } ?? media.defaultServiceLevel
     }
 
-    /// How long after its end a conversation goes on when its customer writes again; nil where nobody writes.
+    /// Returns how long after its end a customer's message resumes a conversation; nil for media without messages.
     public func threading(_ media: MediaType) -> TimeSpan? { media.defaultThreading.map { threading[media] ?? $0 } }
 
-    /// Whether an interaction of this medium may wait here.
+    /// Returns whether the queue accepts this medium.
     public func takes(_ media: MediaType) -> Bool {
         media == .callback ? callback.isEnabled : self.media.contains(media)
     }
 
-    /// Members of one queue.
+    /// The most members of one queue.
     package static let memberLimit = 20_000
-    /// Groups that the rules of one queue name.
+    /// The most groups that the rules of one queue can refer to.
     package static let groupLimit = 100
 }
 
-/// The goal that a share of a medium's interactions is answered within so many seconds.
+/// A target: the percentage of a medium's interactions to answer within a number of seconds.
 public struct ServiceLevel: Sendable, Equatable, WireValue {  // wire: since=23
     public var media: MediaType
     public var percent: Double

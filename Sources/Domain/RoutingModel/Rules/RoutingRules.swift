@@ -2,13 +2,13 @@ public import Primitives
 
 /// How a queue chooses among candidates (routing-semantics 3).
 public enum Evaluation: String, Sendable, CaseIterable, WireValue {  // wire: since=23
-    /// All skills asked now are held; the longest idle wins.
+    /// The longest idle agent who has all required skills.
     case allSkills  // wire: tag=0
-    /// The same, then the highest average proficiency over the skills asked.
+    /// The agent with all required skills and the highest average proficiency in them.
     case bestAvailableSkills  // wire: tag=1
-    /// The longest idle, whatever is asked.
+    /// The longest idle agent, regardless of skills.
     case disregardSkills  // wire: tag=2
-    /// The smallest share of capacity in use.
+    /// The agent with the smallest share of capacity in use.
     case leastLoaded  // wire: tag=3
 }
 
@@ -30,32 +30,32 @@ public struct RoutingRules: Sendable, Equatable, WireValue {  // wire: since=23
     /// Among equally suited agents, prefers the one with the fewest interactions to the longest idle.
     // api: .flag omitDefault
     public var spread = true  // wire: since=24
-    /// How long the agent of the previous exchange is waited for; nil where the queue has no such stage.
+    /// How long to wait for the agent of the previous exchange; nil if the queue has no such stage.
     public var lastAgent: TimeSpan?
     public var direct = DirectStage()
     public var preferred = PreferredStage()
     public var method = RoutingMethod.standard
-    /// By `after`, ascending.
+    /// Sorted by `after`.
     public var cascade: [CascadeStep] = []  // wire: limit=Self.stepLimit
 
-    /// Steps of a cascade, rings, and rules of the preferred stage.
+    /// The most cascade steps, rings, or rules of the preferred stage.
     static let stepLimit = 100
 
     public init() {}
 }
 
-/// One named agent, member or not, and where to go when the wait for it is over.
+/// The stage that waits for one named agent, who need not be a member.
 public struct DirectStage: Sendable, Equatable, WireValue {  // wire: since=23
     public var wait = TimeSpan.seconds(60)
-    /// nil: the queue itself.
+    /// Where the interaction goes after the wait; nil keeps it in this queue.
     public var backupQueue: QueueID?
 
     public init() {}
 }
 
-/// The agents whom an interaction prefers, in growing pools.
+/// The stage that waits for an interaction's preferred agents, in a growing pool.
 public struct PreferredStage: Sendable, Equatable, WireValue {  // wire: since=23
-    /// A step of the pool: all of at least this score.
+    /// A step that admits the preferred agents with at least this score.
     public struct Rule: Sendable, Equatable, WireValue {  // wire: since=23
         /// 0 admits any.
         public var minimumScore: Int  // wire: as=varint64
@@ -73,13 +73,13 @@ public struct PreferredStage: Sendable, Equatable, WireValue {  // wire: since=2
     public init() {}
 }
 
-/// The last stage: the queue's own.
+/// The routing method of the last stage, which is called the queue's own stage.
 public enum RoutingMethod: Sendable, Equatable, WireValue {  // wire: since=23
     case standard  // wire: tag=0
     case bullseye([Ring])  // wire: tag=1 0.limit=RoutingRules.stepLimit
     case conditionalGroups([ConditionalRule])  // wire: tag=2 0.limit=RoutingRules.stepLimit
 
-    /// All groups that it may open, each once, in byte order.
+    /// All groups that the method can open, without duplicates and in byte order.
     public var groups: [String] {
         switch self {
         case .standard: []
@@ -89,7 +89,7 @@ public enum RoutingMethod: Sendable, Equatable, WireValue {  // wire: since=23
     }
 }
 
-/// A ring of a bullseye: what changes when it is left after `wait`.
+/// A bullseye ring. After `wait`, the interaction leaves it, dropping `dropSkills` and opening `addGroups`.
 public struct Ring: Sendable, Equatable, WireValue {  // wire: since=23
     public var wait: TimeSpan
     public var dropSkills: [String]  // wire: limit=RoutingRules.stepLimit
@@ -102,14 +102,14 @@ public struct Ring: Sendable, Equatable, WireValue {  // wire: since=23
     }
 }
 
-/// Opens groups while a metric of a queue fulfils a comparison at the moment at which the rule becomes current.
+/// Opens groups if a queue's metric satisfies a comparison at the moment when the rule becomes current.
 public struct ConditionalRule: Sendable, Equatable, WireValue {  // wire: since=23
     public enum Metric: String, Sendable, CaseIterable, WireValue {  // wire: since=23
-        /// Seconds that a new interaction would wait.
+        /// The estimated wait of a new interaction, in seconds.
         case ewt  // wire: tag=0
-        /// Percent of the running half-hour.
+        /// The service level of the current half-hour, in percent.
         case serviceLevel  // wire: tag=1
-        /// Interactions in the line.
+        /// The number of waiting interactions.
         case waiting  // wire: tag=2
     }
 
@@ -125,7 +125,7 @@ public struct ConditionalRule: Sendable, Equatable, WireValue {  // wire: since=
     public var comparison: Comparison
     public var value: Double
     public var groups: [String]  // wire: limit=RoutingRules.stepLimit
-    /// Until the next rule becomes current.
+    /// The time until the next rule becomes current.
     public var wait: TimeSpan
 
     public init(
@@ -140,12 +140,12 @@ public struct ConditionalRule: Sendable, Equatable, WireValue {  // wire: since=
     }
 }
 
-/// What is asked less of an interaction that has been in the queue for `after`.
+/// Relaxes the required skills of an interaction that has been in the queue for `after`.
 public struct CascadeStep: Sendable, Equatable, WireValue {  // wire: since=23
     public var after: TimeSpan
     public var dropSupplementary: Bool
     public var dropSkills: [String]  // wire: limit=RoutingRules.stepLimit
-    /// Tenths of a level.
+    /// In tenths of a level.
     public var lowerMinimumBy: UInt8
 
     public init(after: TimeSpan, dropSupplementary: Bool = false, dropSkills: [String] = [], lowerMinimumBy: UInt8 = 0)
@@ -157,19 +157,20 @@ public struct CascadeStep: Sendable, Equatable, WireValue {  // wire: since=23
     }
 }
 
-/// Where an interaction goes that its queue lets go of.
+/// The action that a queue sends to a conversation whose ticket it will not serve. ``Overflow/Action`` is the
+/// configured rule from which it usually derives.
 public enum OverflowAction: Sendable, Equatable, WireValue {  // wire: since=23 label="way out"
     case queue(QueueID)  // wire: tag=0
-    /// Its customer is called back. `boost` is added to the priority.
+    /// The customer is called back. `boost` is added to the priority.
     case callback(boost: Int32)  // wire: tag=1
-    /// Its customer is asked to leave a message.
+    /// The customer is asked to leave a message.
     case message  // wire: tag=2
     case end  // wire: tag=3
-    /// Its customer cannot be called: the number is not allowed, or somebody else's callback has it.
+    /// The customer cannot be called back: the number is not allowed, or another callback has claimed it.
     case noCall  // wire: tag=4
 }
 
-/// When work leaves a queue that cannot serve it, and where to (routing-semantics 4). Each is a flow-out.
+/// When work leaves a queue that cannot serve it, and where it goes (routing-semantics 4). Each exit is a flow-out.
 public struct Overflow: Sendable, Equatable, WireValue {  // wire: since=23
     public enum Action: Sendable, Equatable, WireValue {  // wire: since=23
         case queue(QueueID)  // wire: tag=0
@@ -178,13 +179,13 @@ public struct Overflow: Sendable, Equatable, WireValue {  // wire: since=23
         case end  // wire: tag=3
     }
 
-    /// An interaction that would make the line longer flows out.
+    /// An interaction that would make the waiting list longer than this flows out.
     public var maxWaiting: Int?  // wire: as=UInt64
-    /// So does one that has waited so long.
+    /// An interaction that has waited this long flows out.
     public var maxWait: TimeSpan?
-    /// Nobody on queue: true lets everything flow out, false keeps it.
+    /// Whether all interactions flow out while no agent is on queue.
     public var flowsOutWithoutAgents = false
-    /// So does what still waits when the service line closes at which it came in.
+    /// Whether a waiting interaction flows out when the service line at which it arrived closes.
     public var flowsOutAtClosing = false
     public var action: Action
 

@@ -1,6 +1,6 @@
 public import Primitives
 
-/// How much an agent handles at once (routing-semantics 6): the organization's rules with the agent's own over them.
+/// How much an agent handles at once (routing-semantics 6): the organization's rules, overridden by the agent's.
 public struct Utilization: Sendable, Equatable {
     public enum Mode: String, Sendable, CaseIterable, WireValue {  // wire: since=23
         /// A maximum for each medium.
@@ -9,15 +9,16 @@ public struct Utilization: Sendable, Equatable {
         case weighted  // wire: tag=1
     }
 
-    /// What holds for one medium.
+    /// The limits for one medium.
     public struct Medium: Sendable, Equatable {
         public var maximum: Int
         public var mayBeInterruptedBy: MediaSet = []
-        /// Without a rule as many fit as without weights.
+        /// The default lets as many interactions fit as the default maximum does.
         public var weight: Int
-        /// The agent is kept for this medium once its highest-ranked interaction has waited so long; nil never.
+        /// The agent is reserved for this medium once its highest-ranked interaction has waited this long; nil for
+        /// never.
         public var reserveAfter: TimeSpan?
-        /// After-contact work keeps every offer away, and not only its own slot.
+        /// Whether after-contact work blocks every offer, instead of only occupying its own slot.
         public var afterContactWorkBlocksAll: Bool
 
         public init(_ media: MediaType) {
@@ -28,13 +29,13 @@ public struct Utilization: Sendable, Equatable {
     }
 
     public var mode = Mode.perMedia
-    /// What the weights may come to.
+    /// The limit for the sum of the weights.
     public var capacity = 100
     public private(set) var media = MediaType.allCases.map { Medium($0) }
     public var labels: [String: UtilizationRules.Label] = [:]
-    /// Whether no call is offered during one that no queue has sent.
+    /// Whether a call that no queue routed blocks routed calls.
     public var countsDirectCalls = false
-    /// Media of which nothing more is taken now, whatever is in hand.
+    /// The media that are blocked now, regardless of the assigned work.
     package var closed: MediaSet = []
 
     public init() {}
@@ -44,10 +45,10 @@ public struct Utilization: Sendable, Equatable {
         set { self.media[Int(media.rawValue)] = newValue }
     }
 
-    /// Whether an agent is ever kept for a medium.
+    /// Whether the agent can be reserved for any medium.
     package var reserves: Bool { media.contains { $0.reserveAfter != nil } }
 
-    /// The same with what rules say over it.
+    /// Returns a copy in which the fields that `rules` sets are replaced.
     public func overridden(by rules: UtilizationRules) -> Utilization {
         var result = self
         if let mode = rules.mode { result.mode = mode }

@@ -1,6 +1,6 @@
 public import Primitives
 
-/// What a document says of utilization; nil leaves what holds without it (``Utilization``).
+/// The utilization settings of one document. A nil field keeps the inherited value (``Utilization``).
 public struct UtilizationRules: Sendable, Equatable, WireValue {
     public struct Medium: Sendable, Equatable {
         public var maximum: Int?
@@ -21,10 +21,10 @@ public struct UtilizationRules: Sendable, Equatable, WireValue {
         }
     }
 
-    /// What holds for interactions with one label, beside what holds for their medium.
+    /// The limits for interactions with one label, in addition to those of their medium.
     public struct Label: Sendable, Equatable {
         public var maximum: Int?
-        /// In place of the medium's.
+        /// Replaces the medium's weight.
         public var weight: Int?
 
         public init(maximum: Int? = nil, weight: Int? = nil) {
@@ -36,7 +36,7 @@ public struct UtilizationRules: Sendable, Equatable, WireValue {
     public var mode: Utilization.Mode?
     public var capacity: Int?
     public var media: [MediaType: Medium]
-    /// At most ``labelLimit`` in one document; an agent's are those of two.
+    /// At most ``labelLimit`` in one document. An agent's rules combine two documents.
     public var labels: [String: Label]
     public var countsDirectCalls: Bool?
 
@@ -53,13 +53,13 @@ public struct UtilizationRules: Sendable, Equatable, WireValue {
         self.countsDirectCalls = countsDirectCalls
     }
 
-    /// Nothing but maxima.
+    /// Creates rules that set only the maxima.
     public init(maximum: PerMedia) {
         let media = MediaType.allCases.map { ($0, Medium(maximum: maximum[$0])) }
         self.init(media: Dictionary(uniqueKeysWithValues: media))
     }
 
-    /// All that holds, word by word.
+    /// Creates rules that set every field explicitly.
     public init(_ utilization: Utilization) {
         let media = MediaType.allCases.map { media in
             let medium = utilization[media]
@@ -75,7 +75,7 @@ public struct UtilizationRules: Sendable, Equatable, WireValue {
             labels: utilization.labels, countsDirectCalls: utilization.countsDirectCalls)
     }
 
-    /// The rules of another document with these over them.
+    /// Returns `base`, overridden by these rules.
     package func over(_ base: UtilizationRules) -> UtilizationRules {
         let media = base.media.merging(media) { below, above in
             Medium(
@@ -129,7 +129,7 @@ public struct UtilizationRules: Sendable, Equatable, WireValue {
 }
 
 extension ByteWriter {
-    /// A number from 0 on, or nothing, in as few bytes as it needs.
+    /// Writes an optional non-negative number as a varint.
     fileprivate mutating func write(count: Int?) { writeVariable(count.map { UInt64(clamping: $0) + 1 } ?? 0) }
 }
 

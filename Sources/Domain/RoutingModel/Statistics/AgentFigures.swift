@@ -1,13 +1,13 @@
 public import Primitives
 
-/// What an agent's time and work came to, by half-hour (routing-semantics 10). It follows from the agent's log alone.
+/// An agent's statistics by half-hour (routing-semantics 10). They derive from the agent's log alone.
 public struct AgentFigures: Sendable, Equatable, WireValue {
     public struct Part: HalfHourFigures {
-        /// By queue: offers, how they ended, and what was handled.
+        /// By queue: the offers, their outcomes and the handled work.
         public package(set) var queues = NamedCounts()
-        /// On queue and responding, or at work.
+        /// The time spent on queue and responding, or occupied.
         public internal(set) var staffed = TimeSpan.zero
-        /// With an interaction or its after-contact work.
+        /// The time spent on an interaction or its after-contact work.
         public internal(set) var occupied = TimeSpan.zero
 
         public init() {}
@@ -25,11 +25,11 @@ public struct AgentFigures: Sendable, Equatable, WireValue {
         }
     }
 
-    /// An offer that rang no longer was accepted promptly: the requirements leave the number open (CE05).
+    /// An offer accepted within this time counts as prompt. The requirement (CE05) leaves the number open.
     public static let promptness = TimeSpan.seconds(10)
 
     public private(set) var halfHours = HalfHours<Part>()
-    /// Up to when time is counted.
+    /// The time up to which `staffed` and `occupied` are counted.
     private var asOf = Instant.zero
 
     package init() {}
@@ -42,7 +42,7 @@ public struct AgentFigures: Sendable, Equatable, WireValue {
         halfHours.change(at: time) { $0.queues.change(queue.key, media) { $0 = $0 + counts } }
     }
 
-    /// Counts the time until `now`, in which nothing changed.
+    /// Counts the time up to `now`, during which the agent's state did not change.
     package mutating func pass(to now: Instant, isStaffed: Bool, isOccupied: Bool) {
         guard now > asOf else { return }
         var begin = max(asOf, now + .microseconds(-HalfHour.length.microseconds * Int64(HalfHour.limit)))

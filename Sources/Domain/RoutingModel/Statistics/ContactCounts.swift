@@ -1,25 +1,25 @@
 public import Primitives
 
-/// How many interactions went which way, and how long they took (routing-semantics 10).
+/// Counts of interactions by outcome, with their times (routing-semantics 10).
 public struct ContactCounts: Sendable, Equatable {
-    /// Each entry into the line, transfers and overflows from elsewhere included; of an agent, each offer.
+    /// For a queue, each entry, including transfers and overflows from other queues. For an agent, each offer.
     public var offered: UInt64 = 0
     public var answered: UInt64 = 0
-    /// Within the service level's time; of an agent, promptly (``AgentFigures/promptness``).
+    /// Answered within the service level's time or, for an agent, within ``AgentFigures/promptness``.
     public var answeredInTime: UInt64 = 0
     public var abandoned: UInt64 = 0
-    /// After less than ``QueueFigures/shortAbandon``.
+    /// Abandoned after less than ``QueueFigures/shortAbandon``.
     public var shortAbandons: UInt64 = 0
     public var flowOuts: UInt64 = 0
     public var unanswered: UInt64 = 0
     public var declined: UInt64 = 0
-    /// Given away by their agents.
+    /// Transferred away by an agent.
     public var transfers: UInt64 = 0
-    /// Done with, after-contact work included.
+    /// Finished, including after-contact work.
     public var handled: UInt64 = 0
-    /// Of those who were answered, all together.
+    /// The total wait of the answered interactions.
     public var waited = TimeSpan.zero
-    /// Of those who were answered or gave up.
+    /// The longest wait of an answered or abandoned interaction.
     public var longestWait = TimeSpan.zero
     public var times = ContactTimes(talk: .zero)
     /// The difference between ``leftQueue`` and the sum of answered, abandoned and flow-outs. Always 0 in format 23.
@@ -38,7 +38,8 @@ public struct ContactCounts: Sendable, Equatable {
 
     /// The share answered in time, of the entries that left the queue without a short abandon. Nil if there were none.
     public var serviceLevel: Double? {
-        // A failed connection takes back its answer by the current target, which may differ from the one that counted it.
+        // A failed connection takes back its answer by the current target, which may differ from the one that counted
+        // it.
         leftQueue > shortAbandons ? Double(min(answeredInTime, answered)) / Double(leftQueue - shortAbandons) : nil
     }
 

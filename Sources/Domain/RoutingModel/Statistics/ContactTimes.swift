@@ -1,6 +1,6 @@
 public import Primitives
 
-/// How long an agent was occupied with one interaction, part by part (routing-semantics 10).
+/// The time that an agent spent on one interaction, by phase (routing-semantics 10).
 public struct ContactTimes: Sendable, Equatable, WireValue {
     public var talk: TimeSpan
     /// Held or parked by the agent.

@@ -1,11 +1,11 @@
 public import Primitives
 
-/// What is counted in one half-hour.
+/// The statistics of one half-hour.
 public protocol HalfHourFigures: Sendable, Equatable, WireValue {
     init()
 }
 
-/// Figures by half-hour, each event in the half-hour in which it happened. A day of them is kept.
+/// One day of statistics by half-hour. Each event counts in the half-hour in which it happened.
 public struct HalfHours<Figures: HalfHourFigures>: Sendable, Equatable, WireValue {
     public struct One: Sendable, Equatable, WireValue {
         public let start: Instant
@@ -24,21 +24,21 @@ public struct HalfHours<Figures: HalfHourFigures>: Sendable, Equatable, WireValu
         }
     }
 
-    /// Apart from the last, which alone changes: a copy of a state shares them.
+    /// Stored apart from `last`, which takes nearly all changes, so that copies of a state share this array.
     private var past: [One] = []
     private var last: One?
 
     init() {}
 
-    /// Ascending; those in which nothing happened are not there.
+    /// The half-hours in ascending order, without those in which nothing happened.
     public var all: [One] { past + [last].compactMap(\.self) }
 
-    /// The half-hour that runs, if something has happened in it.
+    /// Returns the current half-hour, if anything has happened in it.
     package func current(at now: Instant) -> Figures? {
         last.flatMap { $0.start == HalfHour.start(of: now) ? $0.figures : nil }
     }
 
-    /// The half-hour of `time` and the one before, as far as something has happened in them.
+    /// Returns the half-hour of `time` and the previous one, if anything happened in them.
     func two(upTo time: Instant) -> [Figures] {
         let start = HalfHour.start(of: time)
         func isMeant(_ one: One) -> Bool { one.start == start || one.start + HalfHour.length == start }
@@ -57,12 +57,12 @@ public struct HalfHours<Figures: HalfHourFigures>: Sendable, Equatable, WireValu
         if last?.start == start {
             last.mutate { change(&$0.figures) }
         } else if let index = past.lastIndex(where: { $0.start == start }) {
-            // What is corrected may lie before; what is older than all is forgotten.
+            // A correction can apply to an earlier half-hour. It is dropped if that one is no longer stored.
             change(&past[index].figures)
         }
     }
 
-    /// Changes the newest half-hour in which `change` finds what it looks for.
+    /// Applies `change` to the half-hours, newest first, until it returns true.
     mutating func changeNewest(_ change: (inout Figures) -> Bool) {
         var isDone = false
         last.mutate { isDone = change(&$0.figures) }
@@ -77,10 +77,10 @@ public struct HalfHours<Figures: HalfHourFigures>: Sendable, Equatable, WireValu
     }
 }
 
-/// The grid on which figures lie.
+/// The time grid of the statistics.
 public enum HalfHour {
     public static let length = TimeSpan.seconds(1_800)
-    /// A day, and the half-hour that runs.
+    /// One day, plus the current half-hour.
     package static let limit = 49
 
     package static func start(of time: Instant) -> Instant {

@@ -15,9 +15,9 @@ public struct NamedCounts: Sendable, Equatable, WireValue {
 
     public private(set) var counts: [Key: ContactCounts] = [:]
 
-    /// Names with a medium that are kept apart in one half-hour; what comes beyond is counted together under ``rest``.
+    /// The most pairs of name and medium in one half-hour. Further names are counted together under ``rest``.
     package static let limit = 64
-    /// The id of no skill and no queue.
+    /// A name that no skill or queue can have.
     public static let rest = "*"
 
     init() {}
@@ -28,8 +28,8 @@ public struct NamedCounts: Sendable, Equatable, WireValue {
         change(&counts[key, default: ContactCounts()])
     }
 
-    /// Moves one that was handled to another name, with the times that those took on average.
-    /// - Returns: false when there is none.
+    /// Moves one handled interaction to another name, with the mean times of the old name.
+    /// - Returns: false if the old name has none.
     mutating func moveOne(from name: String, to other: String, _ media: MediaType) -> Bool {
         guard let found = counts[Key(name: name, media: media)], found.handled > 0 else { return false }
         let mean = found.times / found.handled

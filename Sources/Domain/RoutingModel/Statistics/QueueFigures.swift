@@ -1,12 +1,12 @@
 public import Primitives
 
-/// What a queue counts, by half-hour and medium (routing-semantics 10), and beside it by skill and wrap-up code.
+/// A queue's statistics by half-hour and medium (routing-semantics 10), and also by skill and wrap-up code.
 ///
-/// It follows from the queue's log alone, so every copy of the log has the same figures.
+/// They derive from the queue's log alone, so every replica has the same statistics.
 public struct QueueFigures: Sendable, Equatable, WireValue {
     public struct Part: HalfHourFigures {
         public package(set) var media: [MediaType: ContactCounts] = [:]
-        /// Who asks for several skills counts under each.
+        /// An interaction that requires several skills counts under each.
         public package(set) var skills = NamedCounts()
         /// Only ``ContactCounts/handled`` and the times.
         public internal(set) var codes = NamedCounts()
@@ -17,9 +17,9 @@ public struct QueueFigures: Sendable, Equatable, WireValue {
     }
 
     public private(set) var halfHours = HalfHours<Part>()
-    /// What expected waits are told from.
+    /// The recent handle times, from which waits are estimated.
     package private(set) var handling: [MediaType: RecentHandling] = [:]
-    /// How good they were.
+    /// The accuracy of past wait estimates.
     public private(set) var calibrations: [MediaType: WaitEstimateCalibration] = [:]
 
     public static let shortAbandon = TimeSpan.seconds(5)
@@ -48,7 +48,7 @@ public struct QueueFigures: Sendable, Equatable, WireValue {
         calibrations[media, default: WaitEstimateCalibration()].ended(estimate, after: wait)
     }
 
-    /// A code that came when the work was done with; or, with `before`, another one for work that counts under that.
+    /// Counts a wrap-up code that came after the work was finished. With `before`, moves the work from that code.
     package mutating func coded(_ work: HandledWork, insteadOf before: String?, at time: Instant) {
         guard let code = work.code else { return }
         if let before {
@@ -69,7 +69,7 @@ public struct QueueFigures: Sendable, Equatable, WireValue {
         halfHours.change(at: time) { $0.turnedAway.change(line, media) { $0.offered += 1 } }
     }
 
-    /// What waits asks for these skills, too, from now on.
+    /// Counts a waiting interaction as offered under skills that were added to it.
     package mutating func asks(_ skills: some Sequence<String>, _ media: MediaType, at time: Instant) {
         halfHours.change(at: time) { part in
             for skill in skills { part.skills.change(skill, media) { $0.offered += 1 } }
@@ -128,13 +128,13 @@ extension QueueFigures.Part {
     }
 }
 
-/// An interaction that an agent is done with, after-contact work included.
+/// An interaction that an agent has finished, including after-contact work.
 public struct HandledWork: Sendable, Equatable, WireValue {
     public var media: MediaType
     public var times: ContactTimes
-    /// Those that it asked for, given up or not.
+    /// The skills that it required, including dropped ones.
     public var skills: [String]
-    /// nil where none was asked for, or none has come yet.
+    /// Nil if no wrap-up code was required, or none has come yet.
     public var code: String?
 
     public init(_ media: MediaType, _ times: ContactTimes, skills: [String] = [], code: String? = nil) {

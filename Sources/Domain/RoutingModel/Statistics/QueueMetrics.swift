@@ -1,11 +1,11 @@
 public import Primitives
 
-/// How a queue stands now, as rules of other queues ask it (routing-semantics 4, `conditionalGroups`). What is nil is unknown.
+/// A queue's current metrics, for the rules of `conditionalGroups` (routing-semantics 4). Nil means unknown.
 public struct QueueMetrics: Sendable, Equatable, WireValue {
     public var waiting: UInt64?
-    /// Of the running half-hour, from 0 to 1.
+    /// For the current half-hour, from 0 to 1.
     public var serviceLevel: Double?
-    /// Seconds that a new interaction of a medium would wait.
+    /// By medium, the estimated wait of a new interaction in seconds.
     public var expectedWait: [MediaType: Double] = [:]
 
     public init(waiting: UInt64? = nil, serviceLevel: Double? = nil, expectedWait: [MediaType: Double] = [:]) {
@@ -34,7 +34,7 @@ public struct QueueMetrics: Sendable, Equatable, WireValue {
     }
 }
 
-/// What a customer may be told of the wait (routing-semantics 9), with an interval that holds for eight of ten.
+/// An estimated wait time (EWT) with its 80 % interval (routing-semantics 9).
 public struct ExpectedWait: Sendable, Equatable, WireValue {  // wire: since=23
     public var seconds: Double
     public var low: Double
@@ -48,8 +48,9 @@ public struct ExpectedWait: Sendable, Equatable, WireValue {  // wire: since=23
         self.high = high
     }
 
-    /// The wait until the `position`th of equal, independent ends, whose times have this mean and variation: a gamma
-    /// distribution, its quantiles by Wilson and Hilferty (PNAS 17, 1931).
+    /// Estimates the wait until the `position`th completion. The gaps between completions are independent, with this
+    /// mean and coefficient of variation. The sum is modelled as a gamma distribution, with the quantile approximation
+    /// of Wilson and Hilferty (PNAS 17, 1931).
     package init(position: Double, mean: Double, variation: Double) {
         seconds = position * mean
         let shape = position / max(variation * variation, 0.01)

@@ -1,12 +1,12 @@
 package import Primitives
 
-/// How long interactions of the last half-hour have occupied their agents, minute by minute (routing-semantics 9).
+/// The handle times of the last half-hour, in buckets of one minute (routing-semantics 9).
 package struct RecentHandling: Sendable, Equatable, WireValue {
     private struct Minute: Sendable, Equatable, WireValue {
         let number: Int64
         var count: UInt64 = 0
         var sum = TimeSpan.zero
-        /// In seconds.
+        /// The sum of the squared handle times, in seconds squared.
         var squares = 0.0
 
         init(_ number: Int64) { self.number = number }
@@ -26,7 +26,7 @@ package struct RecentHandling: Sendable, Equatable, WireValue {
         }
     }
 
-    /// The mean, and the standard deviation as a share of it.
+    /// The mean and the coefficient of variation.
     package struct Average {
         package var count: UInt64
         package var seconds: Double
@@ -52,7 +52,7 @@ package struct RecentHandling: Sendable, Equatable, WireValue {
         minutes[last].squares += length.seconds * length.seconds
     }
 
-    /// nil where there was nothing.
+    /// Returns nil if there are no samples.
     package func average(at now: Instant) -> Average? {
         let recent = minutes.filter { $0.number >= Self.number(of: now) - Self.length }
         let count = recent.reduce(0) { $0 + $1.count }

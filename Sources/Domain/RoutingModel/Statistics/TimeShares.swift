@@ -2,13 +2,14 @@ package import Primitives
 
 /// How an agent's handling time is divided among its queues, in thousandths (routing-semantics 9).
 ///
-/// It is taken from the half-hour in which the agent last finished work and the one before. So time alone changes
-/// nothing, and no timer is needed to tell the queues. Whole numbers add up to the same in any order.
+/// The shares come from the half-hour in which the agent last finished work and the one before. The passing of time
+/// alone therefore changes nothing, and no timer is needed to update the queues. They are integers, so that sums do not
+/// depend on the order.
 package struct TimeShares: Sendable, Equatable {
     package static let whole = 1_000
-    /// Who has lately done nothing for a queue will still take its work: a quiet queue tells no endless wait.
+    /// The minimum share. An agent still takes work from a quiet queue, whose estimate must not become endless.
     package static let least = 50
-    /// Less handling than this is no history.
+    /// With less handling time than this, every share is whole.
     private static let history = TimeSpan.seconds(300)
 
     private var shares: [QueueID: Int] = [:]
@@ -27,6 +28,6 @@ package struct TimeShares: Sendable, Equatable {
         }
     }
 
-    /// Whole without history, and for a queue that only aims at the agent.
+    /// The share is whole without enough history, and for a queue that only targets the agent.
     package subscript(queue: QueueID) -> Int { shares[queue] ?? Self.whole }
 }

@@ -1,19 +1,21 @@
 public import Primitives
 
-/// What a queue has told customers of their wait, held against what became of it (routing-semantics 9).
+/// Compares a queue's estimated wait times with the actual waits, to calibrate the estimated range (routing-semantics
+/// 9).
 ///
-/// The range that theory gives knows nothing of those who come later and go first, nor of those who give up. So each bound is moved by
-/// what was seen: outwards by nine steps when a wait missed it, inwards by one when it held. It then misses one wait of ten, whatever the
-/// reason (adaptive conformal inference: Gibbs and Candès, NeurIPS 2021). All replicas compute the same: they multiply, divide and take roots, which is
-/// exact to the last bit everywhere.
+/// The theoretical range ignores later arrivals that overtake, and customers who abandon. Each bound therefore moves
+/// with the observations: outwards by nine steps when a wait falls outside it, and otherwise inwards by one. It then
+/// misses one wait in ten, whatever the cause (adaptive conformal inference: Gibbs and Candès, NeurIPS 2021).
+///
+/// All replicas get the same result, because multiplication, division and square roots are bit-exact everywhere.
 public struct WaitEstimateCalibration: Sendable, Equatable, WireValue {
-    /// Waits that were told and have ended.
+    /// The number of estimated waits that have ended.
     public private(set) var count: UInt64 = 0
-    /// Those that ended within the range told.
+    /// The number of those that ended within the estimated range.
     public private(set) var within: UInt64 = 0
-    /// Between what was told and what was, all together.
+    /// The sum of the absolute errors.
     private var errors = TimeSpan.zero
-    /// By what the bounds of theory are multiplied.
+    /// The factors by which the theoretical bounds are multiplied.
     private var (low, high) = (1.0, 1.0)
 
     private static let step = 0.05
@@ -22,10 +24,10 @@ public struct WaitEstimateCalibration: Sendable, Equatable, WireValue {
 
     public init() {}
 
-    /// In seconds; nil before the first wait has ended.
+    /// The mean absolute error in seconds; nil until a wait has ended.
     public var meanError: Double? { count > 0 ? errors.seconds / Double(count) : nil }
 
-    /// What is told instead of what theory says.
+    /// Returns a theoretical estimate with its range calibrated.
     package func corrected(_ wait: ExpectedWait) -> ExpectedWait {
         ExpectedWait(
             seconds: wait.seconds, low: min(wait.low * low, wait.seconds), high: max(wait.high * high, wait.seconds))
@@ -37,7 +39,7 @@ public struct WaitEstimateCalibration: Sendable, Equatable, WireValue {
         count += 1
         within += isEarly || isLate ? 0 : 1
         errors = errors + TimeSpan(microseconds: Int64(abs(seconds - estimate.seconds) * 1_000_000))
-        // A bound that stands at what was told has come as far inwards as it may.
+        // A bound that equals the estimate cannot move further inwards.
         if isEarly || estimate.low < estimate.seconds {
             low = Self.limited(low / (isEarly ? Self.outwards : Self.inwards))
         }

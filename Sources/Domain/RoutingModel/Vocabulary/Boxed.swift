@@ -1,7 +1,7 @@
-/// A part of a larger value that is copied more often than the part is looked at: a copy costs one reference. Unlike
-/// `Shared` it is changed in place while nobody else holds it.
+/// Stores a rarely read part of a frequently copied value on the heap, so that a copy costs one reference. Unlike
+/// `Shared`, it is mutated in place while uniquely referenced.
 @propertyWrapper public struct Boxed<Value: Sendable & Equatable>: Sendable, Equatable {
-    // Proof: it is changed only through a box that has exclusive access to itself and holds the only reference.
+    // Proof: it is mutated only through a box that has exclusive access to itself and holds the only reference.
     private final class Storage: @unchecked Sendable {
         var value: Value
         init(_ value: Value) { self.value = value }

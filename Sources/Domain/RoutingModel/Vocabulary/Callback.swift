@@ -1,6 +1,6 @@
 public import Primitives
 
-/// How an attempt to reach a customer went (routing-semantics 8).
+/// The outcome of a call to a customer (routing-semantics 8).
 public enum DialOutcome: String, Sendable, CaseIterable, WireValue {  // wire: since=23
     case connected  // wire: tag=0
     case busy  // wire: tag=1
@@ -10,7 +10,7 @@ public enum DialOutcome: String, Sendable, CaseIterable, WireValue {  // wire: s
     case failed  // wire: tag=5
 }
 
-/// A customer who is called instead of waiting on the line (routing-semantics 8).
+/// A request to call a customer back instead of keeping them waiting (routing-semantics 8).
 public struct Callback: Sendable, Equatable, WireValue {  // wire: since=23
     public struct Attempt: Sendable, Equatable, WireValue {  // wire: since=23
         public let ended: Instant
@@ -22,15 +22,16 @@ public struct Callback: Sendable, Equatable, WireValue {  // wire: since=23
         }
     }
 
-    /// In international form.
+    /// The phone number in international format.
     public var number: String
-    /// When it enters the line, and from when on its rank counts; nil where the customer stood there before.
+    /// When it enters the waiting list, which is also where its rank counts from. Nil if the customer was already
+    /// waiting.
     public var due: Instant?
-    /// The oldest first, at most ``attemptLimit``.
+    /// Oldest first, at most ``attemptLimit``.
     public package(set) var attempts: [Attempt] = []  // wire: limit=Self.attemptLimit
 
     package static let attemptLimit = 100
-    /// How far ahead a callback may be agreed.
+    /// How far ahead a callback can be scheduled.
     public static let horizon = TimeSpan.seconds(30 * 86_400)
 
     public init(number: String, due: Instant? = nil) {
@@ -38,6 +39,6 @@ public struct Callback: Sendable, Equatable, WireValue {  // wire: since=23
         self.due = due
     }
 
-    /// The customer has answered, and is on the line since then.
+    /// Whether the customer answered the last call.
     public var isReached: Bool { attempts.last?.outcome == .connected }
 }

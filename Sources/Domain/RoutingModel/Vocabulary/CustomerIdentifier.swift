@@ -1,25 +1,25 @@
 public import Primitives
 
-/// A customer, by an id of ours; what others call it is an ``CustomerIdentifier``.
+/// Tandem's id of a customer. Addresses and external ids are each a ``CustomerIdentifier``.
 public struct CustomerID: Sendable, Hashable, Comparable, WireValue, CustomStringConvertible {
     public let key: String
     public init(_ key: String) { self.key = key }
     public var description: String { key }
-    /// The entity behind this id.
+    /// The entity with this id.
     public var entity: EntityID { EntityID(.customer, key) }
     public static func < (left: Self, right: Self) -> Bool { left.key < right.key }
     public func encode(into writer: inout ByteWriter) { writer.write(key) }
     public init(from reader: inout ByteReader) throws(WireError) { key = try reader.readString() }
 }
 
-/// By what a customer is known on a channel, in the one form in which it is compared.
+/// An address or external id of a customer, normalized for comparison.
 public struct CustomerIdentifier: Sendable, Hashable, Comparable, WireValue, CustomStringConvertible {
     public enum Kind: String, Sendable, CaseIterable {
         case email, phone, handle
         case externalID = "externalId"
 
-        /// By what customers of a medium are known (CE05, BL1), after the name that a source has given them: nobody else
-        /// writes that.
+        /// Returns the kinds that identify a customer in a medium (CE05, BL1). The external id comes first, because
+        /// only the source system can set it.
         public static func identifying(_ media: MediaType) -> [Kind] {
             switch media {
             case .email, .chat: [.externalID, .email]
@@ -36,18 +36,18 @@ public struct CustomerIdentifier: Sendable, Hashable, Comparable, WireValue, Cus
     public let kind: Kind
     public let value: String
 
-    /// Reads the stored form, whose rules are part of the format and never change.
+    /// Parses the stored encoding, whose rules are part of the format and never change.
     ///
     /// For input, use `init(_:normalizing:country:)` in ContactCentre.
     public init?(_ kind: Kind, _ text: String) {
         guard (1...Self.longest).contains(text.utf8.count), let value = Self.normal(kind, text),
-            // Small letters may be longer than their capitals; what is written must be read as it is.
+            // Lowercasing can lengthen the text, and a stored value must decode unchanged.
             value.utf8.count <= Self.longest, Self.normal(kind, value) == value
         else { return nil }
         (self.kind, self.value) = (kind, value)
     }
 
-    /// Addresses differ from others by more than capitals, whatever RFC 5321 allows; numbers are in E.164.
+    /// Email addresses are case-insensitive, although RFC 5321 allows otherwise. Phone numbers are in E.164.
     private static func normal(_ kind: Kind, _ text: String) -> String? {
         switch kind {
         case .email:
@@ -66,10 +66,10 @@ public struct CustomerIdentifier: Sendable, Hashable, Comparable, WireValue, Cus
     }
 
     public var description: String { "\(kind.rawValue):\(value)" }
-    /// Knows who holds it.
+    /// The entity that records which customers have this identifier.
     public var entity: EntityID { EntityID(.identifier, description) }
 
-    /// By bytes, like the entities that know who holds them.
+    /// Compares bytes, as the ids of identifier entities do.
     public static func == (left: Self, right: Self) -> Bool {
         left.kind == right.kind && left.value.utf8.elementsEqual(right.value.utf8)
     }
@@ -84,9 +84,9 @@ public struct CustomerIdentifier: Sendable, Hashable, Comparable, WireValue, Cus
         self = read
     }
 
-    /// Reads what ``description`` writes.
+    /// Parses the text of ``description``.
     package init?(_ text: String) {
-        // Not by characters: a combining mark makes one with the colon before it.
+        // Split by scalars, because a combining mark would form one character with the colon before it.
         let parts = text.unicodeScalars.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
         guard parts.count == 2, let kind = Kind(rawValue: String(parts[0])) else { return nil }
         self.init(kind, String(parts[1]))

@@ -1,17 +1,18 @@
 public import Primitives
 
-/// To whom an interaction is not offered, and until when (routing-semantics 5). They go along when it changes queues.
+/// The agents to whom an interaction is not offered, and until when (routing-semantics 5). Exclusions stay with the
+/// interaction when it changes queues.
 public struct Exclusions: Sendable, Equatable, WireValue {
-    /// Agents who are not asked before the given time; some never.
+    /// The end of each agent's exclusion; `distantFuture` if it is permanent.
     public private(set) var agents: [AgentID: Instant] = [:]
-    /// Offers that were declined or not answered.
+    /// The number of offers that were declined or not answered.
     public private(set) var refusals: UInt32 = 0
-    /// Refused so often that nobody is asked before.
+    /// After many refusals, no agent is offered the interaction before this time.
     public private(set) var retryAt: Instant?
 
-    /// How long an agent who declined or gave away is not asked again.
+    /// How long an agent is excluded after declining or transferring the interaction.
     public static let length = TimeSpan.seconds(30)
-    /// Refusals after which supervisors are told, and the gap until the next offer doubles with each.
+    /// The number of refusals at which supervisors are alerted. From then on, each one doubles the gap between offers.
     package static let refusalLimit: UInt32 = 5
     private static let longestGap = TimeSpan.seconds(300)
     private static let agentLimit = 10_000
@@ -24,7 +25,7 @@ public struct Exclusions: Sendable, Equatable, WireValue {
         agents[agent] = max(time, agents[agent] ?? time)
     }
 
-    /// An offer was declined or not answered.
+    /// Records an offer that was declined or not answered.
     package mutating func refused(at time: Instant) {
         refusals += 1
         guard refusals >= Self.refusalLimit else { return }
@@ -36,17 +37,17 @@ public struct Exclusions: Sendable, Equatable, WireValue {
         isResting(at: now) || agents[agent].map { $0 > now } ?? false
     }
 
-    /// Whether nobody is to be asked now.
+    /// Returns whether all offers are paused after repeated refusals.
     package func isResting(at now: Instant) -> Bool { retryAt.map { $0 > now } ?? false }
 
     package var isEmpty: Bool { agents.isEmpty && retryAt == nil }
 
-    /// When one of them is over.
+    /// When the next exclusion or pause ends.
     package var nextEnd: Instant? {
         Instant.earlier(agents.values.lazy.filter { $0 < .distantFuture }.min(), retryAt)
     }
 
-    /// Forgets those that are over.
+    /// Removes the expired exclusions.
     package mutating func end(at now: Instant) {
         agents = agents.filter { $0.value > now }
         if !isResting(at: now) { retryAt = nil }

@@ -1,20 +1,20 @@
 public import Primitives
 
-/// What is known of who it is, when an interaction comes (CE05, BL1).
+/// The result of identifying the customer when an interaction arrives (CE05, BL1).
 public enum Identification: Sendable, Equatable, WireValue {  // wire: since=23
     case known(CustomerID)  // wire: tag=1
-    /// It came with nothing by which its medium knows customers.
+    /// The interaction has no identifier that its medium uses.
     case anonymous  // wire: tag=2
-    /// Several customers share what it came with: none of them is treated as its customer.
+    /// Several customers share the identifier, so none of them is linked.
     case ambiguous  // wire: tag=3
-    /// Nobody could tell in time: it is routed as if it were anonymous.
+    /// The lookup did not finish in time. The interaction is routed as anonymous.
     case degraded  // wire: tag=4
-    /// Its customer was forgotten after it had ended.
+    /// The customer was erased after the interaction ended.
     case forgotten  // wire: tag=5
 
     public var customer: CustomerID? { if case .known(let customer) = self { customer } else { nil } }
 
-    /// The one word for it.
+    /// The name in the API.
     public var name: String {
         switch self {
         case .known: "known"

@@ -10,7 +10,7 @@ public enum MediaType: UInt8, Sendable, Hashable, CaseIterable, WireValue, Custo
     case social = 5
     case workitem = 6
 
-    /// In which work comes to a queue. Whether it calls back is another rule.
+    /// The media in which work arrives at a queue. Callbacks are enabled by a separate rule.
     public static let routed: [MediaType] = [.voice, .chat, .message, .email, .social, .workitem]
 
     /// Whether customer and agent exchange messages in it.
@@ -40,7 +40,7 @@ public enum MediaType: UInt8, Sendable, Hashable, CaseIterable, WireValue, Custo
         self = media
     }
 
-    /// How long an offer rings when its queue says nothing (routing-semantics 5).
+    /// How long an offer rings, unless the queue sets a time (routing-semantics 5).
     public var defaultAlert: TimeSpan {
         switch self {
         case .voice, .callback: .seconds(15)
@@ -49,7 +49,7 @@ public enum MediaType: UInt8, Sendable, Hashable, CaseIterable, WireValue, Custo
         }
     }
 
-    /// Within what time this is to be answered when its queue says nothing (routing-semantics 10); nil: no target.
+    /// The target answer time, unless the queue sets one (routing-semantics 10); nil for no target.
     public var defaultServiceLevel: TimeSpan? {
         switch self {
         case .voice, .chat, .message: .seconds(20)
@@ -58,8 +58,8 @@ public enum MediaType: UInt8, Sendable, Hashable, CaseIterable, WireValue, Custo
         }
     }
 
-    /// How long after its end a conversation goes on when its customer writes again, where the queue says nothing (CE16, CE29,
-    /// CE34); nil: nobody writes in it.
+    /// How long after its end a customer's message resumes a conversation, unless the queue sets a time (CE16, CE29,
+    /// CE34). Nil for media without messages.
     public var defaultThreading: TimeSpan? {
         switch self {
         case .chat, .message, .social: .seconds(72 * 3_600)
@@ -76,13 +76,13 @@ public enum MediaType: UInt8, Sendable, Hashable, CaseIterable, WireValue, Custo
         }
     }
 
-    /// True when one ringing alert of this medium keeps every other alert away.
+    /// Whether a ringing offer of this medium blocks all other offers.
     public var ringsAlone: Bool { self == .voice || self == .callback }
 }
 
-/// A number for each medium, small and without hashing.
+/// A small number for each medium, stored without hashing.
 public struct PerMedia: Sendable, Equatable, WireValue {
-    /// A byte for each medium, the first lowest: there is room for eight.
+    /// One byte for each medium, the first in the lowest byte. At most eight media fit.
     private var counts: UInt64 = 0
 
     public init(_ count: (MediaType) -> Int = { _ in 0 }) {
@@ -117,7 +117,7 @@ public struct PerMedia: Sendable, Equatable, WireValue {
     }
 }
 
-/// Some of the media.
+/// A set of media.
 public struct MediaSet: Sendable, Hashable, WireValue, ExpressibleByArrayLiteral {
     private var bits: UInt8 = 0
 
@@ -128,7 +128,7 @@ public struct MediaSet: Sendable, Hashable, WireValue, ExpressibleByArrayLiteral
 
     public func contains(_ media: MediaType) -> Bool { bits & 1 << media.rawValue != 0 }
     public var isEmpty: Bool { bits == 0 }
-    /// In the order of the media.
+    /// The members, in the order of `MediaType.allCases`.
     public var list: [MediaType] { MediaType.allCases.filter(contains) }
 
     package mutating func formUnion(_ other: MediaSet) { bits |= other.bits }

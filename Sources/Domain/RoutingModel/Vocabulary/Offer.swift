@@ -1,13 +1,13 @@
 public import Primitives
 
-/// What an agent needs to know of an offer, and keeps while it holds the slot.
+/// The details of an offer, which the agent stores in its slot.
 public struct OfferedWork: Sendable, Equatable, WireValue {  // wire: since=23
     public var ticket: Ticket
     public var queue: QueueID
     /// k of the protocol: increasing per ticket, never reused.
     public var attempt: UInt32
     public var rank: Rank
-    /// Drawn with the attempt; reaches the outside only through the agent's ring.
+    /// Drawn for each attempt. It leaves the cluster only in the ring event for this agent.
     public var nonce: UInt64
     public var media: MediaType
     public var label: String?
@@ -17,17 +17,17 @@ public struct OfferedWork: Sendable, Equatable, WireValue {  // wire: since=23
     public var isDegraded: Bool
     public var role: SegmentRole
     public var approach: Approach
-    /// What it asked of the agent when it was offered.
+    /// The skills required of the agent at the time of the offer.
     public var skills: [SkillRequest]  // wire: limit=RoutingRequest.skillLimit
-    /// Those that it asks for and did not ask of this agent: it counts under them, too.
+    /// The requested skills that were not required of this agent. Statistics count the work under these too.
     public var droppedSkills: [String]  // wire: limit=RoutingRequest.skillLimit
     public var afterContactWork: AfterContactWork
-    /// What is set when the time for the code runs out.
+    /// The code that is set if after-contact work times out.
     public var defaultWrapUpCode: String?
-    /// How long it will ring, for the agent's screen.
+    /// How long the offer rings, for display on the desktop.
     public var alert: TimeSpan
     public var declineAction: DeclineAction
-    /// What becomes of the customer should the agent be lost.
+    /// The action for the customer if the agent's connection is lost.
     public var onAgentLost: OnAgentLost
     /// A work item that goes straight to this agent, without waiting in its queue.
     public var isPulled = false  // wire: since=24
@@ -65,13 +65,13 @@ public struct OfferedWork: Sendable, Equatable, WireValue {  // wire: since=23
         self.alert = alert
     }
 
-    /// The agent has begun it.
+    /// Whether the agent began the interaction.
     public var isOwn: Bool { approach == .own }
 
     public var offer: OfferID { OfferID(queue: queue, ticket: ticket, attempt: attempt, nonce: nonce) }
 }
 
-/// The name of one attempt to give one ticket to one agent. Holding it proves the ring.
+/// Identifies one attempt to give a ticket to an agent. Knowing it proves that the offer rang.
 public struct OfferID: Sendable, Hashable, WireValue {
     public let queue: QueueID
     public let ticket: Ticket
@@ -85,10 +85,10 @@ public struct OfferID: Sendable, Hashable, WireValue {
         self.nonce = nonce
     }
 
-    /// The opaque text of the API.
+    /// The opaque string that the API uses.
     public var text: String { Base64URL.encode(encoded) }
 
-    /// Reads the opaque text; nil when it is no offer id.
+    /// Parses the opaque string. Fails if it is not an offer id.
     public init?(text: String) {
         guard text.utf8.count <= 512, let bytes = Base64URL.decode(text) else { return nil }
         guard let offer = try? OfferID(decoding: bytes) else { return nil }
@@ -110,16 +110,18 @@ public struct OfferID: Sendable, Hashable, WireValue {
     }
 }
 
-/// What an agent does between the end of a contact and the next offer (routing-semantics 5).
+/// The work that an agent does between the end of a contact and the next offer (routing-semantics 5).
 public enum AfterContactWork: Sendable, Hashable, WireValue {  // wire: since=23
     case none  // wire: tag=0
     /// A code may be given; the slot is free at once.
     case optional  // wire: tag=1
     /// The slot stays until a code is given.
     case mandatory  // wire: tag=2
-    /// The same, at most so long; then the queue's default code is set. Fixed: the slot stays so long, code or not.
+    /// Mandatory, with a time limit after which the queue's default code is set. With `isFixed`, the slot stays for the
+    /// whole time even if a code is given.
     case mandatoryTimed(TimeSpan, isFixed: Bool = false)  // wire: tag=3
-    /// None, unless the agent asks for it during the contact; then the slot stays until a code is given, at most so long.
+    /// None, unless the agent requests it during the contact. The slot then stays until a code is given or the limit
+    /// passes.
     case agentRequested(TimeSpan?)  // wire: tag=4
 
     public var owesCode: Bool {
@@ -129,7 +131,7 @@ public enum AfterContactWork: Sendable, Hashable, WireValue {  // wire: since=23
         }
     }
 
-    /// What is due once the agent has asked for it, also where the queue leaves that to agents only since this contact began.
+    /// The mode after the agent's request. It also covers a queue that allowed requests only after this contact began.
     package var requested: AfterContactWork {
         switch self {
         case .none, .optional, .agentRequested(nil): .mandatory
@@ -138,35 +140,35 @@ public enum AfterContactWork: Sendable, Hashable, WireValue {  // wire: since=23
         }
     }
 
-    /// How long the slot stays whatever the agent does.
+    /// How long the slot stays even if a code is given.
     package var fixedTime: TimeSpan? { if case .mandatoryTimed(let length, true) = self { length } else { nil } }
 }
 
 /// Why a slot is freed.
 public enum FreeReason: UInt8, Sendable, Hashable, WireValue {  // wire: since=23
-    /// Withdrawn, given up, or the agent went off queue: no consequence.
+    /// The offer was withdrawn or given up, or the agent went off queue. The agent is not penalized.
     case off = 0
-    /// The alert ran out: the agent stops responding until it says otherwise.
+    /// The offer rang without an answer. The agent is `notResponding` until it goes on queue again.
     case rona = 1
-    /// Connected work is over: after-contact work where it is due.
+    /// Connected work has ended. After-contact work follows if it is due.
     case end = 2
     /// The agent declined: the queue's decline action applies.
     case declined = 3
-    /// The customer was never joined: as if it had not been.
+    /// The customer was never connected, so the work does not count.
     case failed = 4
-    /// The called customer was not reached: work is over, and nothing follows it.
+    /// A callback did not reach the customer. The work ends without after-contact work.
     case notReached = 5
 }
 
 /// Why an attempt is declined. Only ``declined`` excludes the agent from the ticket for a while.
 public enum DeclineReason: UInt8, Sendable, Hashable, WireValue {  // wire: since=23
-    /// By the agent's own choice.
+    /// The agent chose to decline.
     case declined = 0
     /// The agent went off queue while it rang.
     case offQueue = 1
-    /// The agent's desktop is gone.
+    /// The agent's desktop disconnected.
     case disconnected = 2
-    /// The agent has lost a skill that was asked.
+    /// The agent no longer has a required skill.
     case unskilled = 3
 }
 
@@ -190,7 +192,7 @@ public struct FinishedAttempt: Sendable, Equatable, WireValue {  // wire: since=
     public var connected: Instant?
     public var ended: Instant
     public var outcome: Outcome
-    /// Why it was made; nil where the conversation knows that already.
+    /// Explains the offer. Nil if the conversation already has the receipt.
     public var receipt: Shared<Receipt>?
 
     public init(
@@ -208,7 +210,7 @@ public struct FinishedAttempt: Sendable, Equatable, WireValue {  // wire: since=
 }
 
 extension FinishedAttempt {
-    /// Set beside the outcome when the attempt was connected.
+    /// Set in the outcome's byte if the attempt was connected.
     private static let connectedBit: UInt8 = 0x80
 
     package func encodeState(into writer: inout ByteWriter, since start: Instant) {

@@ -1,20 +1,20 @@
 public import Primitives
 
-/// The place of an interaction in every line: smaller is served first (routing-semantics 1).
+/// The order of waiting interactions, within and across queues. Smaller is served first (routing-semantics 1).
 ///
-/// The key is static, `waitingSince − ageOffset − secondsPerPriorityPoint × priority` in saturating milliseconds, or the priority alone
-/// where the queue is ordered so: a line is an ordered set that time never re-sorts. Ties: earlier `since`, queue id in byte order,
-/// sequence number.
+/// The key is `waitingSince − ageOffset − secondsPerPriorityPoint × priority` in saturating milliseconds, or the
+/// negated priority in a queue with strict ordering. It does not depend on the current time, so a waiting list never
+/// needs re-sorting. Ties go by earlier `since`, then queue id in byte order, then sequence number.
 public struct Rank: Sendable, Hashable, Comparable, WireValue {
-    /// Of a queue that is ordered by priority alone; its tickets come before all of other queues.
+    /// Whether the queue orders by priority alone. Its tickets precede those of queues that do not.
     public let isStrict: Bool
     public let key: Int64
-    /// When it began to wait; behind a priority alone, the offset of its age counts here.
+    /// When the wait began. With strict ordering, the age offset is applied here.
     public let since: Instant
     public let queue: QueueID
     public let sequence: UInt64
-    /// Where the queue stands among those of the agent whom this is told (``Membership/queueOrder``), before all else; 0 within
-    /// the queue.
+    /// The queue's precedence for the agent who receives this rank (``Membership/queueOrder``). It is compared first,
+    /// and is 0 inside the queue.
     public private(set) var queueOrder: Int32 = 0
 
     public init(
@@ -28,7 +28,7 @@ public struct Rank: Sendable, Hashable, Comparable, WireValue {
             key = -priority
             since = aged
         } else {
-            // Fewer than 2^33 points of fewer than 2^27 ms.
+            // Cannot overflow: fewer than 2^33 points of fewer than 2^27 ms each.
             let lead = priority * min(max(0, rules.secondsPerPriorityPoint), 86_400) * 1_000
             let (key, overflow) = aged.milliseconds.subtractingReportingOverflow(lead)
             self.key = overflow ? (lead > 0 ? .min : .max) : key
@@ -38,7 +38,7 @@ public struct Rank: Sendable, Hashable, Comparable, WireValue {
         self.sequence = sequence
     }
 
-    /// Of what is meant for one agent alone: before all others.
+    /// Returns the rank of a ticket that is assigned to one agent. It precedes all others.
     package static func first(in queue: QueueID, _ sequence: UInt64) -> Rank { Rank(firstIn: queue, sequence) }
 
     private init(firstIn queue: QueueID, _ sequence: UInt64) {
@@ -47,7 +47,7 @@ public struct Rank: Sendable, Hashable, Comparable, WireValue {
         self.sequence = sequence
     }
 
-    /// The same for an agent to whom the queue has this place among others.
+    /// Returns this rank for an agent whose membership has this queue order.
     package func withQueueOrder(_ queueOrder: Int) -> Rank {
         var rank = self
         rank.queueOrder = Int32(clamping: queueOrder)

@@ -3,7 +3,7 @@ public import Primitives
 extension Receipt: WireValue {
     private static let candidateLimit = 16
 
-    /// Times are distances from `waitingSince`.
+    /// Times are written as offsets from `waitingSince`.
     public func encode(into writer: inout ByteWriter) {
         writer.write(cause)
         writer.writeVariable(version)

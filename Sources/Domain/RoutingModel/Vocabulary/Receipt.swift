@@ -1,26 +1,26 @@
 public import Primitives
 
-/// What a queue went by when it gave a ticket to an agent (routing-semantics 12).
+/// The facts on which a queue based its choice when it gave a ticket to an agent (routing-semantics 12).
 public struct Receipt: Sendable, Equatable {
-    /// Who was sought for whom.
+    /// How the ticket and the agent were matched.
     public enum Cause: String, Sendable, CaseIterable, WireValue {  // wire: since=23
-        /// An agent for the interaction.
+        /// The queue chose an agent for the interaction.
         case interaction  // wire: tag=0
-        /// Work for an agent who had got free.
+        /// The queue chose work for an agent who had become free.
         case agent  // wire: tag=1
-        /// Nobody: it was meant for this agent alone.
+        /// The ticket was meant for this agent alone.
         case assignment  // wire: tag=2
-        /// Nobody: the agent has picked it from the line.
+        /// The agent picked the ticket from the waiting list.
         case taken  // wire: tag=3
-        /// Nobody: somebody has given it to the agent, whatever was in hand.
+        /// The ticket was assigned to the agent regardless of capacity.
         case forced  // wire: tag=4
     }
 
-    /// An agent who could have been chosen, and what counted for it.
+    /// An agent who could have been chosen, with the values that were compared.
     public struct Candidate: Sendable, Equatable {
         public var agent: AgentID
-        /// By the queue's method: the levels of the skills asked, added up in tenths; the share of capacity in use; or the score of
-        /// a preferred agent. 0 where only the idle time counts.
+        /// Depends on the evaluation method: the sum of the required skills' levels in tenths, the share of capacity in
+        /// use, or a preferred agent's score. 0 if only idle time counts.
         public var merit: Double
         public var idleSince: Instant
         /// The number of interactions that the agent had; 0 where it did not count.
@@ -33,16 +33,16 @@ public struct Receipt: Sendable, Equatable {
         }
     }
 
-    /// Whom the queue knew of.
+    /// Counts of the agents that the queue knew.
     public struct AgentCounts: Sendable, Equatable {
-        /// Members, and those of groups that a rule may open.
+        /// The members, and the agents of groups that a rule may open.
         public var agents: UInt32
         public var onQueue: UInt32
-        /// With room for more work.
+        /// The agents with free capacity.
         public var free: UInt32
-        /// How many of the free ones lack a skill that was asked, by its name.
+        /// By skill name, the number of free agents who lack that required skill.
         public var lacking: [String: UInt32]
-        /// How many of the free ones the interaction does not ask: it names them, or they have just declined it.
+        /// The free agents that the interaction excludes, by name or because they just declined it.
         public var excluded: UInt32
         /// Members of rings that were not open yet, free or not.
         public var inLaterRings: UInt32
@@ -66,33 +66,33 @@ public struct Receipt: Sendable, Equatable {
     public var waitingSince: Instant
     /// The static key of ``Rank``; smaller is served first.
     public var key: Int64
-    /// The key of the next in line, which it went before.
+    /// The key of the next ticket in the waiting list.
     public var nextKey: Int64?
-    /// In a line of so many; 0 for what stood in no line.
+    /// The position among `waiting` tickets, from 1; 0 if the ticket was not in the waiting list.
     public var position: UInt32
     public var waiting: UInt32
-    /// Since when it has stood first in the line; nil at another place.
+    /// When the ticket became first in the waiting list; nil if it was not first.
     public var firstSince: Instant?
-    /// The best that other queues had bid to the agent, who chose this one; the highest first, at most ``othersListed``.
+    /// The best bids of other queues that the agent passed over, highest first and at most ``othersListed``.
     public var beaten: [Rank] = []
     public var stage: StageProgress.Stage
-    /// From 1; nil where the queue has none.
+    /// The open ring, from 1; nil if the queue has no rings.
     public var ring: UInt32?
     /// When that ring opened.
     public var ringSince: Instant?
-    /// The preferred agents whom it had aimed at by then, free or not; the first ``namesListed``.
+    /// The first ``namesListed`` preferred agents targeted so far, free or not.
     public var preferred: [PreferredAgent]
-    /// Opened by rings and rules; the first ``namesListed``.
+    /// The first ``namesListed`` groups that rings and rules had opened.
     public var groups: [String]
-    /// Asked after relaxation; the first ``namesListed``.
+    /// The first ``namesListed`` skills required after relaxation.
     public var skills: [SkillRequest]
-    /// The skills that it came with and that were not asked any more; the first ``namesListed``.
+    /// The first ``namesListed`` original skills that were no longer required.
     public var dropped: [String] = []
     /// See ``RoutingRequest/decisions``.
     public var decisions: [TableDecision] = []
-    /// Who was chosen, then a few of the others.
+    /// The chosen agent, followed by a few other candidates.
     public var candidates: [Candidate]
-    /// Where the queue chose; nil where somebody else did.
+    /// Nil if the queue did not choose the agent.
     public var crew: AgentCounts?
 
     public init(
@@ -112,13 +112,12 @@ public struct Receipt: Sendable, Equatable {
         (self.candidates, self.crew) = (candidates, crew)
     }
 
-    /// Groups and skills; a decision may make hundreds of offers, which one record of the log has to hold.
+    /// The limit for each list of names. One decision can make hundreds of offers, which must fit into one log record.
     package static let namesListed = 20
-    /// Others beside the one who was chosen.
+    /// The most candidates listed besides the chosen one.
     package static let othersListed = 3
 
-    /// Whether a candidate who was not chosen stands before the one who was, by the queue's method: never, unless the receipt
-    /// was altered.
+    /// Whether another candidate beats the chosen one by the queue's method. True only for an altered receipt.
     public var passesSomebody: Bool {
         guard let chosen = candidates.first else { return false }
         let isLowest = evaluation == .leastLoaded && stage != .preferred

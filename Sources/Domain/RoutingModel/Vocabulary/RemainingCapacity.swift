@@ -1,19 +1,20 @@
 public import Primitives
 
-/// What an agent can take beside what it has in hand (routing-semantics 6).
+/// The work that an agent can take in addition to its assigned work (routing-semantics 6).
 public struct RemainingCapacity: Sendable, Equatable, WireValue {
-    /// So many more of each medium, whatever label they have; where weights count, of those without a label of its own weight.
+    /// How many more interactions of each medium fit, before label limits. In weighted mode, this applies to those
+    /// whose label has no weight of its own.
     public var media: PerMedia
-    /// Nil where neither weights nor labels count.
+    /// Nil if neither weights nor labels apply.
     public var special: Special?
 
-    /// What counts beside the maxima of media.
+    /// The limits other than the maxima of media.
     public struct Special: Sendable, Equatable {
-        /// What is in hand and what may be, where weights count; nil where maxima do.
+        /// Nil unless the utilization mode is weighted.
         package var weights: Weights?
-        /// Media that nothing of may come beside what is in hand.
+        /// The media that the assigned work blocks.
         package var closed: MediaSet
-        /// So many more with each label that has a rule, while their medium is open.
+        /// For each label with a rule, how many more interactions fit while their medium is not blocked.
         package var labels: [String: Int]
 
         package init(weights: Weights? = nil, closed: MediaSet, labels: [String: Int]) {
@@ -22,14 +23,14 @@ public struct RemainingCapacity: Sendable, Equatable, WireValue {
     }
 
     package struct Weights: Sendable, Equatable {
-        /// Beyond every maximum: what weighs nothing fits as often.
+        /// The cap on a count, which equals the highest allowed maximum. Work without weight fits this many times.
         private static let most = 25
 
         var inHand: Int
         package var capacity: Int
-        /// What one more of each medium weighs, in their order.
+        /// The weight of one interaction of each medium, by raw value.
         package var media: [Int]
-        /// What one more with each label weighs that has a weight of its own.
+        /// The weight of one interaction, for each label that has its own.
         package var labels: [String: Int]
 
         package init(inHand: Int, capacity: Int, media: [Int], labels: [String: Int]) {
@@ -40,7 +41,7 @@ public struct RemainingCapacity: Sendable, Equatable, WireValue {
             label.flatMap { labels[$0] } ?? self.media[Int(media.rawValue)]
         }
 
-        /// How many more fit of which each weighs so much.
+        /// Returns how many more interactions of this weight fit.
         package func free(_ weight: Int) -> Int { Self.count(weight, in: capacity - inHand) }
 
         package static func count(_ weight: Int, in left: Int) -> Int {
@@ -55,14 +56,15 @@ public struct RemainingCapacity: Sendable, Equatable, WireValue {
         self.special = special
     }
 
-    /// How many more of a medium with a label fit.
+    /// Returns how many more interactions with this medium and label fit.
     public func free(_ media: MediaType, _ label: String? = nil) -> Int {
         guard let special, let label, let free = special.labels[label] else { return self.media[media] }
         if special.weights == nil { return min(self.media[media], free) }
         return special.closed.contains(media) ? 0 : free
     }
 
-    /// What surely fits beside one more of a medium: others of the same; nil: nothing.
+    /// Returns the capacity that is certain to remain after taking one interaction: only more of the same medium. Nil
+    /// if none remains.
     package func left(beside media: MediaType, _ label: String?) -> RemainingCapacity? {
         guard !media.ringsAlone else { return nil }
         var left = RemainingCapacity(media: .none, special: special)
@@ -79,14 +81,14 @@ public struct RemainingCapacity: Sendable, Equatable, WireValue {
         return left.isZero ? nil : left
     }
 
-    /// Nothing fits.
+    /// Whether nothing fits.
     public var isZero: Bool {
         guard media.isZero else { return false }
         guard let special, special.weights != nil, special.closed != .all else { return true }
         return special.labels.values.allSatisfy { $0 == 0 }
     }
 
-    /// Whether more of something fits than before.
+    /// Returns whether any kind of work has more capacity than in `last`.
     package func isMore(than last: RemainingCapacity) -> Bool {
         if MediaType.allCases.contains(where: { media[$0] > last.media[$0] }) { return true }
         guard let special else { return false }
@@ -95,7 +97,7 @@ public struct RemainingCapacity: Sendable, Equatable, WireValue {
         return special.labels.contains { $0.value > before.labels[$0.key] ?? 0 }
     }
 
-    /// The share of what the agent may have of a medium that it has in hand, where weights count; nil where maxima do.
+    /// The fraction of the capacity in use; nil unless the utilization mode is weighted.
     package var weightShare: Double? { special?.weights.map { Double($0.inHand) / Double(max(1, $0.capacity)) } }
 
     public func encode(into writer: inout ByteWriter) {
@@ -135,7 +137,7 @@ public struct RemainingCapacity: Sendable, Equatable, WireValue {
         self.special = special
     }
 
-    /// Far above what rules allow, and so small that sums of them are numbers.
+    /// Clamps a weight far above what rules allow, but low enough that sums cannot overflow.
     private static func weight(_ reader: inout ByteReader) throws(WireError) -> Int {
         Int(min(try reader.readVariable(), 1 << 40))
     }

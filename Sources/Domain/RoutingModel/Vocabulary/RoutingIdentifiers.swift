@@ -1,11 +1,11 @@
 public import Primitives
 
-/// A queue, by the id that its configuration gives.
+/// The id of a queue, as given in the configuration.
 public struct QueueID: Sendable, Hashable, Comparable, WireValue, CustomStringConvertible {
     public let key: String
     public init(_ key: String) { self.key = key }
     public var description: String { key }
-    /// The entity behind this id.
+    /// The entity with this id.
     public var entity: EntityID { EntityID(.queue, key) }
     public static func < (left: Self, right: Self) -> Bool { left.key < right.key }
     public func _rawHashValue(seed: Int) -> Int { TableHash.of(key, seed: seed) }
@@ -13,12 +13,12 @@ public struct QueueID: Sendable, Hashable, Comparable, WireValue, CustomStringCo
     public init(from reader: inout ByteReader) throws(WireError) { key = try reader.readString() }
 }
 
-/// An agent, by the id that the centre's configuration gives.
+/// The id of an agent, as given in the configuration.
 public struct AgentID: Sendable, Hashable, Comparable, WireValue, CustomStringConvertible {
     public let key: String
     public init(_ key: String) { self.key = key }
     public var description: String { key }
-    /// The entity behind this id.
+    /// The entity with this id.
     public var entity: EntityID { EntityID(.agent, key) }
     public static func < (left: Self, right: Self) -> Bool { left.key < right.key }
     public func _rawHashValue(seed: Int) -> Int { TableHash.of(key, seed: seed) }
@@ -26,12 +26,12 @@ public struct AgentID: Sendable, Hashable, Comparable, WireValue, CustomStringCo
     public init(from reader: inout ByteReader) throws(WireError) { key = try reader.readString() }
 }
 
-/// A conversation; derived from the idempotency key of the request that created it.
+/// The id of a conversation, derived from the idempotency key of the request that created it.
 public struct ConversationID: Sendable, Hashable, Comparable, WireValue, CustomStringConvertible {
     public let key: String
     public init(_ key: String) { self.key = key }
     public var description: String { key }
-    /// The entity behind this id.
+    /// The entity with this id.
     public var entity: EntityID { EntityID(isTypedWorkItem ? .workItem : .conversation, key) }
     /// Whether it names a work item with a worktype: `w-` and 26 more characters.
     public var isTypedWorkItem: Bool { key.utf8.count == 28 && key.utf8.starts(with: "w-".utf8) }
@@ -41,18 +41,18 @@ public struct ConversationID: Sendable, Hashable, Comparable, WireValue, CustomS
     public init(from reader: inout ByteReader) throws(WireError) { key = try reader.readString() }
 }
 
-/// A thread, by a name that does not say whose it is.
+/// The id of a thread. It does not reveal the customer.
 public struct ThreadID: Sendable, Hashable, WireValue, CustomStringConvertible {
     public let key: String
     public init(_ key: String) { self.key = key }
     public var description: String { key }
-    /// The entity behind this id.
+    /// The entity with this id.
     public var entity: EntityID { EntityID(.thread, key) }
     public func encode(into writer: inout ByteWriter) { writer.write(key) }
     public init(from reader: inout ByteReader) throws(WireError) { key = try reader.readString() }
 }
 
-/// One turn of a conversation in exactly one line. What is over never comes back: numbers only grow.
+/// One stay of a conversation in exactly one queue. Numbers only increase, so a closed ticket never returns.
 public struct Ticket: Sendable, Hashable, Comparable, WireValue, CustomStringConvertible {
     public let conversation: ConversationID
     /// n of the protocol, from 1.

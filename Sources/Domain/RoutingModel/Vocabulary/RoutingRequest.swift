@@ -1,20 +1,20 @@
 public import Primitives
 
-/// What an interaction asks of routing; may change as long as it waits (routing-semantics 1, 2 and 4).
+/// An interaction's routing parameters, which can change while it waits (routing-semantics 1, 2 and 4).
 public struct RoutingRequest: Sendable, Equatable, WireValue {  // wire: since=23
     public var priority: Int32  // wire: codec=SignedInt32
     public var skills: [SkillRequest]  // wire: limit=Self.skillLimit
-    /// So much longer its rank says that it has waited. The reported wait does not change.
+    /// Extra waiting time that counts for the rank. The reported wait does not change.
     public var ageOffset: TimeSpan  // wire: codec=SignedSpan
-    /// Whom it aims at before its queue's own method.
+    /// The agents to try before the queue's own stage.
     public var targets: TargetedAgents
-    /// When the service line closes at which it came in; nil: never, or it came in elsewhere.
+    /// When the service line at which it arrived closes. Nil if that never closes, or there is none.
     public var closing: Instant?
-    /// Whose it is, for the agent's screen.
+    /// The customer, for display on the agent's desktop.
     public var customer: CustomerID?
-    /// What a treatment says to the agent.
+    /// A treatment's message for the agent.
     public var agentMessage: String?
-    /// What is known of the customer did not come in time: it is routed as anybody's.
+    /// Whether the customer's data did not arrive in time, so that it is routed with the defaults.
     public var isDegraded = false
     /// The last known status of the service line at which it arrived. The queue keeps its own copy up to date.
     public var line: LineStatus?  // wire: since=24
@@ -47,7 +47,7 @@ public struct RoutingRequest: Sendable, Equatable, WireValue {  // wire: since=2
         self.customer = customer
     }
 
-    /// Somebody has served it: whom it aimed at is not waited for again.
+    /// The request after an agent has served it. The direct, preferred and subscribed agents are not waited for again.
     package var served: RoutingRequest {
         var copy = self
         (copy.targets.direct, copy.targets.patience, copy.targets.preferred) = (nil, nil, [])

@@ -1,11 +1,11 @@
 public import Primitives
 
-/// A skill that an interaction asks for. Levels are tenths, 0 to 50 for 0.0 to 5.0.
+/// A skill that an interaction requires. Levels are in tenths: 0 to 50 for 0.0 to 5.0.
 public struct SkillRequest: Sendable, Hashable, WireValue {
     public var skill: String
     public var minimum: UInt8?
     public var maximum: UInt8?
-    /// A cascade may give it up before the others.
+    /// Whether a cascade may drop it before the other skills.
     public var isSupplementary: Bool
 
     public init(
@@ -36,7 +36,7 @@ public struct SkillRequest: Sendable, Hashable, WireValue {
     }
 }
 
-/// A skill that an agent holds. Without a stated level it counts as 1.0, ten tenths.
+/// A skill that an agent holds. The default level is 1.0, which is stored as 10.
 public struct HeldSkill: Sendable, Hashable, WireValue {  // wire: since=23
     public var skill: String
     public var level: UInt8
@@ -48,7 +48,8 @@ public struct HeldSkill: Sendable, Hashable, WireValue {  // wire: since=23
 }
 
 extension Array where Element == HeldSkill {
-    /// `allSkills` of routing-semantics 3: every skill asked is held at a fitting level; a missing skill is "no".
+    /// Returns whether every requested skill is held at a level in its range (`allSkills` in routing-semantics 3). A
+    /// missing skill never matches.
     public func satisfies(_ requests: [SkillRequest]) -> Bool {
         requests.allSatisfy { request in
             contains { held in
@@ -57,7 +58,7 @@ extension Array where Element == HeldSkill {
         }
     }
 
-    /// The levels of what is asked, added up in tenths.
+    /// Returns the sum of the levels of the requested skills, in tenths.
     package func levels(of requests: [SkillRequest]) -> Int {
         reduce(0) { sum, held in requests.contains { $0.skill == held.skill } ? sum + Int(held.level) : sum }
     }

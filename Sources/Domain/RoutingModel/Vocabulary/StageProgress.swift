@@ -1,26 +1,26 @@
 public import Primitives
 
-/// Where an interaction stands in the stages of its queue (routing-semantics 4).
+/// An interaction's progress through the stages of its queue (routing-semantics 4).
 public struct StageProgress: Sendable, Equatable, WireValue {
-    /// In their order.
+    /// The stages, in the order in which they run.
     public enum Stage: UInt8, Sendable, Comparable {
         case lastAgent = 0
         case direct = 1
         case preferred = 2
-        /// `standard`, `bullseye` or `conditionalGroups`.
+        /// The queue's own stage: `standard`, `bullseye` or `conditionalGroups`.
         case own = 3
-        /// On its way to another queue: nobody is asked.
+        /// The ticket is leaving the queue, and is not offered.
         case leaving = 4
 
         public static func < (left: Stage, right: Stage) -> Bool { left.rawValue < right.rawValue }
     }
 
     public let stage: Stage
-    /// When it was entered: its clock survives decline, time-out and failover.
+    /// When the stage began. Its clock keeps running through declines, timeouts and failovers.
     public let since: Instant
-    /// Whether the stage of one named agent lies behind.
+    /// Whether the ticket has passed the direct stage.
     package let isPastDirect: Bool
-    /// Of `conditionalGroups`: how many rules became current, and the groups that those which held have opened.
+    /// For `conditionalGroups`: the number of rules evaluated so far. `groups` has the groups that they opened.
     public private(set) var rulesAsked = 0
     public private(set) var groups: [String] = []
 
@@ -30,14 +30,14 @@ public struct StageProgress: Sendable, Equatable, WireValue {
         isPastDirect = stage > .direct
     }
 
-    /// On its way out of the queue, from an earlier stage.
+    /// Creates the progress of a ticket that leaves the queue from an earlier stage.
     package init(leaving earlier: StageProgress, at time: Instant) {
         stage = .leaving
         since = time
         isPastDirect = earlier.isPastDirect
     }
 
-    /// When the next of these rules becomes current; nil when all have been asked.
+    /// Returns when the next rule becomes current, or nil if all have been evaluated.
     package func nextRule(of rules: [ConditionalRule]) -> Instant? {
         guard rulesAsked < rules.count else { return nil }
         return rules.prefix(rulesAsked).reduce(since) { $0 + $1.wait }
@@ -70,7 +70,7 @@ public struct StageProgress: Sendable, Equatable, WireValue {
 }
 
 extension StageProgress.Stage {
-    /// The first stage behind `last` that an interaction has in a queue; nil: from the beginning.
+    /// Finds the first stage after `last` that applies to an interaction. A nil `last` starts from the beginning.
     package init(after last: Self?, for targets: TargetedAgents, _ rules: RoutingRules) {
         let all: [Self] = [
             targets.subscriber != nil || (targets.lastAgent != nil && rules.lastAgent != nil) ? .lastAgent : nil,

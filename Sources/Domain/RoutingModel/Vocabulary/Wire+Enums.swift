@@ -1,6 +1,6 @@
 package import Primitives
 
-/// Reads the tag of an enum with raw values; an unknown one is an error that names the type.
+/// Reads the tag of an enum with raw values. An unknown tag throws an error that names the type.
 package func readCase<Case: RawRepresentable>(
     _ type: Case.Type, from reader: inout ByteReader
 ) throws(WireError) -> Case where Case.RawValue == UInt8 {
@@ -10,7 +10,7 @@ package func readCase<Case: RawRepresentable>(
 }
 
 extension ByteWriter {
-    /// A value for some media, in the order of the media.
+    /// Writes a value for each of some media, in the order of `MediaType.allCases`.
     package mutating func write<Value>(perMedia values: [MediaType: Value], _ write: (inout ByteWriter, Value) -> Void)
     {
         writeCount(values.count)

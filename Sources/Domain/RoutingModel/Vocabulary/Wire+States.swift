@@ -1,17 +1,17 @@
 package import Primitives
 
-// What the states' forms share: small numbers and near times in few bytes. Differences wrap, so that every pair of
-// values comes back exactly.
+// Compact encodings that the entities' states share. Differences wrap around, so every pair of values round-trips
+// exactly.
 
 extension ByteWriter {
-    /// Writes a time as its distance from one that the reader knows.
+    /// Writes a time as an offset from one that the reader knows.
     package mutating func write(_ instant: Instant, since base: Instant) {
         write(signed: instant.microseconds &- base.microseconds)
     }
 }
 
 extension ByteReader {
-    /// Reads the version that opens a state.
+    /// Reads the version at the start of a state's encoding.
     @discardableResult
     package mutating func readStateVersion(of kind: EntityKind, newest: UInt8) throws(WireError) -> UInt8 {
         let version = try read(UInt8.self)

@@ -1,6 +1,6 @@
 public import Primitives
 
-/// Everything that an agent is asked or told. Names are those of the offer protocol, section 3.
+/// The commands of an agent. Their names follow offer-protocol section 3.
 public enum AgentCommand: EntityCommand, Equatable {  // wire: since=23
     // From the queue, logged.
     indirect case reserve(OfferedWork)  // wire: tag=1
@@ -14,32 +14,32 @@ public enum AgentCommand: EntityCommand, Equatable {  // wire: since=23
     case over(Ticket)  // wire: tag=6
     case wrappedUp(Ticket, attempt: UInt32, code: String)  // wire: tag=7
     case handled(Ticket, attempt: UInt32, Handling)  // wire: tag=16
-    /// The agent wants time after this contact.
+    /// The agent requested after-contact work for this contact.
     case wrapUpRequested(Ticket, attempt: UInt32)  // wire: tag=22
     // From the conversation, soft.
-    /// Nothing is known of it, and so no code can be given.
+    /// The conversation does not exist, so no wrap-up code can come.
     case unknownConversation(Ticket)  // wire: tag=25
     // From the queue, soft.
-    /// Of one queue and one medium, the highest first; at least one.
+    /// At least one bid, all from one queue and in one medium, highest first.
     case bids([Bid])  // wire: tag=8 0.limit=Bid.limit
-    /// Bids for what the queue means to push in a moment: they keep lower work away, but the agent asks before it awards
-    /// one of its own accord. None: those of before are taken back.
+    /// Bids for tickets that the queue is about to push. They block lower pushes, but the agent asks for a firm bid
+    /// before it awards one on its own initiative. An empty list withdraws the earlier ones.
     case tentativeBids(QueueID, [Bid])  // wire: tag=24 1.limit=Bid.limit
     case announce(QueueID)  // wire: tag=9
-    /// What the queue would give the agent were it free of other media; nil: nothing.
+    /// The ticket that the agent would get if it had no work of other media; nil if there is none.
     case prospect(QueueID, Prospect?)  // wire: tag=21
     case statusAnswer(Ticket, attempt: UInt32, TicketStatus)  // wire: tag=10
     // Requests.
     case setPresence(Presence, onQueue: Bool)  // wire: tag=11
-    /// The agent begins, or has ended, a call that no queue has sent.
+    /// The agent began or ended a call that no queue routed.
     case directCall(Bool)  // wire: tag=23
-    /// This session of the agent is open. Said again and again.
+    /// This session of the agent is open. Sent periodically.
     case here(session: UInt64)  // wire: tag=17
     /// This session is closed.
     case left(session: UInt64)  // wire: tag=18
-    /// Somebody looks after the agent without a session.
+    /// A sign of life from a client without a session.
     case heartbeat  // wire: tag=19
-    // Questions.
+    // Queries.
     case view  // wire: tag=12
     case figures  // wire: tag=20
     // From the node.
@@ -58,9 +58,9 @@ public enum AgentCommand: EntityCommand, Equatable {  // wire: since=23
     public var isRead: Bool { self == .view || self == .figures }
 }
 
-/// A queue's soft word that it has something for an agent; holds nothing.
+/// A queue's soft message that it has a ticket for an agent. It reserves nothing.
 public struct Bid: Sendable, Equatable, WireValue {  // wire: since=23
-    /// The most that a queue bids an agent at a time.
+    /// The most bids that a queue sends an agent at a time.
     package static let limit = 16
 
     public var queue: QueueID
@@ -78,7 +78,7 @@ public struct Bid: Sendable, Equatable, WireValue {  // wire: since=23
     }
 }
 
-/// The first that an agent could take of a queue were nothing of another medium in hand.
+/// The best ticket of a queue that an agent could take if it had no work of other media.
 public struct Prospect: Sendable, Equatable, WireValue {  // wire: since=23
     public var bid: Bid
     public var waitingSince: Instant
@@ -86,38 +86,38 @@ public struct Prospect: Sendable, Equatable, WireValue {  // wire: since=23
     public init(_ bid: Bid, waitingSince: Instant) { (self.bid, self.waitingSince) = (bid, waitingSince) }
 }
 
-/// The queue's answer to `status?` about an attempt: true for ever when it says free.
+/// The queue's reply to `status?` about an attempt. A reply of `free` stays true for ever.
 public enum TicketStatus: Sendable, Equatable, WireValue {  // wire: since=23
     case current  // wire: tag=0
     case connected  // wire: tag=1
     case free(FreeReason)  // wire: tag=2
 }
 
-/// What an agent answers.
+/// The reply of an agent.
 public enum AgentReply: EntityMessage, Equatable {  // wire: since=23
     case done  // wire: tag=0
-    /// No agent of this id is configured.
+    /// No agent with this id is configured.
     case unknown  // wire: tag=1
-    /// On queue needs presence `available`.
+    /// Going on queue requires the presence `available`.
     case presenceNotAvailable  // wire: tag=2
     indirect case view(AgentView)  // wire: tag=3
     case figures(AgentFigures)  // wire: tag=4
 }
 
-/// What may be told of an agent.
+/// The state of an agent, as queries return it.
 public struct AgentView: Sendable, Equatable, WireValue {  // wire: since=23
     public var settings: AgentSettings
     public var presence: Presence
     public var onQueue: Bool
-    /// Talks with somebody whom no queue has sent.
+    /// Whether the agent is in a call that no queue routed.
     public var isInDirectCall: Bool
     public var notResponding: Bool
     public var idleSince: Instant
-    /// Somebody sits at the desktop.
+    /// Whether the agent's desktop is connected.
     public var isThere: Bool
     public var slots: [AgentSlot]  // wire: limit=ProtocolLimits.slots
 
-    /// Whether one more of this medium and label could be offered.
+    /// Returns whether one more interaction with this medium and label could be offered.
     public func hasRoom(for media: MediaType, _ label: String?) -> Bool {
         onQueue && !notResponding && isThere && fits(media, label)
     }
@@ -128,7 +128,7 @@ public struct AgentView: Sendable, Equatable, WireValue {  // wire: since=23
         return MediaType.allCases.filter { hasRoom(for: $0, nil) && !(isOnPhone && [.voice, .callback].contains($0)) }
     }
 
-    /// Whether one more fits beside what is in hand, whoever offers it.
+    /// Returns whether one more interaction fits beside the assigned work. Ignores the agent's availability.
     public func fits(_ media: MediaType, _ label: String?) -> Bool {
         Capacity(slots, Utilization().overridden(by: settings.utilization)).free(media, label) > 0
     }

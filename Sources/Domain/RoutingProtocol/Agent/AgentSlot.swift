@@ -3,7 +3,7 @@ public import Primitives
 /// A part of an agent's capacity in use: `awarded(n, r) → reserved(n, k) → connected(n, k) → wrapUp`.
 public struct AgentSlot: Sendable, Equatable, WireValue {
     public indirect enum State: Sendable, Equatable {
-        /// Asked for on a bid, not yet granted; the only state that the agent may end by its own clock.
+        /// Awarded on a bid, and not yet granted. The only state before wrap-up that the agent's own timer may end.
         case awarded(reservation: UInt64)
         case reserved(OfferedWork, since: Instant)
         case connected(OfferedWork, since: Instant)
@@ -17,11 +17,11 @@ public struct AgentSlot: Sendable, Equatable, WireValue {
     public let label: String?
     public let rank: Rank
     public package(set) var state: State
-    /// Of connected work.
+    /// Applies to connected work.
     public package(set) var handling = Handling.active
-    /// Of work that was, or is, connected.
+    /// Applies to work that is or was connected.
     package private(set) var contact = Contact()
-    /// Later work of other media that keeps the agent from this.
+    /// The later work of other media that interrupts this work.
     public package(set) var interruptedBy: [Ticket] = []
 
     package init(award bid: Bid, reservation: UInt64) {
@@ -42,7 +42,7 @@ public struct AgentSlot: Sendable, Equatable, WireValue {
         state = .reserved(work, since: since)
     }
 
-    /// How the time with a customer has passed.
+    /// The times of a contact with a customer.
     package struct Contact: Sendable, Equatable {
         package var began = Instant.zero
         package var ended: Instant?
@@ -62,7 +62,7 @@ public struct AgentSlot: Sendable, Equatable, WireValue {
     }
 
     package mutating func wrapUp(_ work: OfferedWork, until: Instant?, at time: Instant) {
-        // The contact's end may be heard of before its beginning.
+        // The end of the contact can arrive before `connected`.
         if !isConnected { contact = Contact(began: time) }
         handle(.active, at: time)
         state = .wrapUp(work, until: until)
@@ -70,7 +70,7 @@ public struct AgentSlot: Sendable, Equatable, WireValue {
         interruptedBy = []
     }
 
-    /// What it has taken until now; nil where nobody was connected.
+    /// Returns the times up to now, or nil if the work was never connected.
     package func times(at now: Instant) -> ContactTimes? {
         guard isConnected || isWrapUp else { return nil }
         let end = contact.ended ?? now
@@ -86,7 +86,7 @@ public struct AgentSlot: Sendable, Equatable, WireValue {
         return reservation
     }
 
-    /// The work while it is reserved or connected under this attempt.
+    /// Returns the work if it is reserved or connected under this attempt.
     package func work(attempt: UInt32) -> OfferedWork? {
         switch state {
         case .reserved(let work, _), .connected(let work, _): work.attempt == attempt ? work : nil
@@ -94,12 +94,12 @@ public struct AgentSlot: Sendable, Equatable, WireValue {
         }
     }
 
-    /// What declining the offer does to the agent.
+    /// The effect on the agent of declining the offer.
     package var declineAction: DeclineAction {
         if case .reserved(let work, _) = state { work.declineAction } else { .stayAvailable }
     }
 
-    /// What follows the contact changes.
+    /// Changes the after-contact work of this attempt.
     package mutating func wrapUp(_ attempt: UInt32, as change: (AfterContactWork) -> AfterContactWork) {
         switch state {
         case .reserved(var work, let since) where work.attempt == attempt:
@@ -115,7 +115,7 @@ public struct AgentSlot: Sendable, Equatable, WireValue {
         }
     }
 
-    /// Whether it was given to the agent beyond its capacity, perhaps.
+    /// Whether the work may have taken the agent over capacity.
     public var ignoresCapacity: Bool {
         switch state {
         case .reserved(let work, _), .connected(let work, _), .wrapUp(let work, _): work.approach.ignoresCapacity
@@ -131,10 +131,10 @@ public struct AgentSlot: Sendable, Equatable, WireValue {
         if case .connected = state { true } else { false }
     }
 
-    /// Whether it takes part in what the agent may take. Parked work does not.
+    /// Whether the work counts against the agent's capacity. Parked work does not.
     public var isInHand: Bool { handling != .parked }
 
-    /// Whether the agent works at it now: neither held nor parked, and nothing interrupts it.
+    /// Whether the agent is working on it now: it is connected, and not held, parked or interrupted.
     public var isWorkedAt: Bool { isConnected && handling == .active && interruptedBy.isEmpty }
 
     public var isWrapUp: Bool {
@@ -193,23 +193,23 @@ public struct AgentSlot: Sendable, Equatable, WireValue {
     }
 }
 
-/// What an agent does with a connected interaction (routing-semantics 5).
+/// How an agent is handling a connected interaction (routing-semantics 5).
 public enum Handling: String, Sendable, CaseIterable, WireValue {  // wire: since=23
     case active  // wire: tag=0
-    /// The customer waits, and the agent is kept for it.
+    /// The customer is on hold, and the work still uses the agent's capacity.
     case held  // wire: tag=1
-    /// Put aside: the agent may take other work.
+    /// The work uses no capacity, so the agent may take other work.
     case parked  // wire: tag=2
 }
 
-/// What leads from one way of handling to another.
+/// A transition between the states of ``Handling``.
 public enum HandlingChange: String, Sendable, CaseIterable, WireValue {  // wire: since=23
     case hold  // wire: tag=0
     case resume  // wire: tag=1
     case park  // wire: tag=2
     case unpark  // wire: tag=3
 
-    /// Where it leads from `handling`; nil where it does not.
+    /// Returns the resulting state, or nil if the change does not apply to `handling`.
     package func applied(to handling: Handling) -> Handling? {
         switch (self, handling) {
         case (.hold, .active): .held

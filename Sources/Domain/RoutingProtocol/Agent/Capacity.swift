@@ -6,12 +6,12 @@ package struct Capacity: Sendable {
     package private(set) var count = PerMedia.none
     private var labels: [String: Int] = [:]
     private var weight = 0
-    /// Media that what is in hand keeps away.
+    /// The media that the assigned work blocks.
     private var closed: MediaSet = []
-    /// After-contact work keeps everything away.
+    /// Whether after-contact work blocks all media.
     private var isBlocked = false
 
-    /// - Parameter kept: the one medium for which the agent is kept; nil: for any.
+    /// - Parameter kept: the medium for which the agent is reserved, if any.
     package init(_ slots: [AgentSlot], _ utilization: Utilization, keptFor kept: MediaType? = nil) {
         self.utilization = utilization
         closed = utilization.closed
@@ -26,7 +26,7 @@ package struct Capacity: Sendable {
         if let label = slot.label, utilization.labels[label] != nil { labels[label, default: 0] += 1 }
         if slot.interruptedBy.isEmpty { weight += weight(media, slot.label) }
         switch slot.state {
-        // While a call rings nothing else may.
+        // A ringing call blocks all other offers.
         case .awarded, .reserved: closed.formUnion(media.ringsAlone ? .all : blocked(by: media))
         case .connected: closed.formUnion(blocked(by: media))
         case .wrapUp: if utilization[media].afterContactWorkBlocksAll { (closed, isBlocked) = (.all, true) }
@@ -41,7 +41,7 @@ package struct Capacity: Sendable {
         label.flatMap { utilization.labels[$0]?.weight } ?? utilization[media].weight
     }
 
-    /// How many more of a medium with a label fit.
+    /// Returns how many more interactions with this medium and label fit.
     package func free(_ media: MediaType, _ label: String? = nil) -> Int {
         if closed.contains(media) { return 0 }
         if utilization.mode == .weighted {
@@ -58,7 +58,8 @@ package struct Capacity: Sendable {
             labels: utilization.labels.compactMapValues(\.weight))
     }
 
-    /// What would fit were nothing of another medium in hand. Nobody is kept for labels that have a weight of their own.
+    /// Returns the remaining capacity for each medium if the agent had no work of other media. It is zero for labels
+    /// with their own weight, because an agent is never reserved for those.
     package static func roomAlone(_ slots: [AgentSlot], _ utilization: Utilization) -> RemainingCapacity {
         var alone = Capacity(slots, utilization)
         alone.closed = alone.isBlocked ? .all : utilization.closed

@@ -1,10 +1,10 @@
 public import Primitives
 
-/// What a conversation keeps of an interaction in a second medium, which is an entity of its own (decision 0031).
+/// A conversation's reference to an interaction in a second medium, which is a separate entity (decision 0031).
 public struct AddedInteraction: Sendable, Equatable, WireValue {  // wire: since=23
-    /// Of one conversation, one after the other.
+    /// The most that one conversation can add, one after another.
     public static let limit = 20
-    /// How long its creation may be under way.
+    /// How long its creation can be in flight.
     private static let creationTimeout = TimeSpan.seconds(300)
 
     public let id: ConversationID
@@ -12,8 +12,9 @@ public struct AddedInteraction: Sendable, Equatable, WireValue {  // wire: since
 
     package init(id: ConversationID, time: Instant) { (self.id, self.time) = (id, time) }
 
-    /// Whether it is open or about to be; what is not there for long was lost with its shard, or is in no backup.
-    /// - Parameter view: what its entity says; nil where that knows nothing.
+    /// Returns whether the interaction is open or still being created. One that is still missing after the timeout was
+    /// lost with its shard, or was not in the restored backup.
+    /// - Parameter view: the view from its entity; nil if that does not exist.
     public func isOpen(_ view: ConversationView?, at now: Instant) -> Bool {
         view.map { $0.ended == nil } ?? (now < time + Self.creationTimeout)
     }

@@ -1,19 +1,19 @@
 public import Primitives
 
-/// What is changed of a conversation that waits; nil leaves it as it is.
+/// A change of a waiting conversation. A nil field stays as it is.
 public struct ConversationChange: Sendable, Equatable, WireValue {
     public var priority: Int32?
     public var skills: [SkillRequest]?
     public var ageOffset: TimeSpan?
-    /// All of them, in place of those before.
+    /// Replaces all attributes.
     public var attributes: [Attribute]?
-    /// Where it waits from now on, at its age.
+    /// Moves the conversation to this queue, keeping its age.
     public var queue: QueueID?
-    /// Of a callback.
+    /// The phone number of a callback.
     public var number: String?
-    /// When a callback is to enter the line, whatever place it had.
+    /// When a callback enters the waiting list. It loses its previous rank.
     public var due: Instant?
-    /// For whom it waits first from now on.
+    /// The agent to wait for first.
     public var agent: AgentID?
 
     public init(
@@ -31,7 +31,7 @@ public struct ConversationChange: Sendable, Equatable, WireValue {
         self.queue = queue
     }
 
-    /// What it makes of a request.
+    /// Returns the request with this change applied.
     package func applied(to routing: RoutingRequest) -> RoutingRequest {
         var routing = routing
         if let priority { routing.priority = priority }

@@ -1,29 +1,30 @@
 public import Primitives
 
-/// Everything that a conversation is asked or told. Names are those of the offer protocol, section 3.
+/// The commands of a conversation. Their names follow offer-protocol section 3.
 public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     // From the queue, logged.
-    /// `attempts` are those that came to nothing before.
+    /// `attempts` are the earlier, unsuccessful ones.
     case connected(Ticket, Connection, attempts: [FinishedAttempt])  // wire: tag=1 attempts.limit=1_000
     /// `attempts` are the finished ones. `triedDirect`: the wait for one named agent is over.
     // wire: tag=2 attempts.limit=1_000
     case withdrawn(Ticket, wasConnected: Bool, triedDirect: Bool, attempts: [FinishedAttempt])
     case tooLate(Ticket)  // wire: tag=3
-    /// Nobody for whom it waits there will take it: it is to move on.
+    /// The queue will not serve the ticket, so the conversation must take this action.
     case leaveQueue(Ticket, OverflowAction)  // wire: tag=14
     // From the agent, logged: after-contact work ran out of time.
     case wrapUpTimedOut(Ticket, attempt: UInt32, code: String?)  // wire: tag=4
-    /// Also from the agent, logged: it has been away for too long.
+    /// From the agent, logged: its connection has been lost for too long.
     case agentLost(Ticket, attempt: UInt32, OnAgentLost)  // wire: tag=17
-    /// From the agent, soft: its after-contact work goes on. Answered only where the conversation is unknown.
+    /// From the agent, soft: it still waits for a wrap-up code. Gets a reply only if the conversation is unknown.
     case codeAwaited(Ticket, by: AgentID)  // wire: tag=39
     // Requests.
     indirect case create(NewConversation)  // wire: tag=5
-    /// The customer of a thread has written. Creates it where it is not there yet; within this time of its end a new interaction
-    /// begins. Then, and while it is open, it says where its ticket stands: a whole view would be kept for each message. Later, and
-    /// for another customer, ``ConversationReply/alreadyEnded``.
+    /// The customer of a thread sent a message. Creates the conversation if necessary, or starts a new interaction if
+    /// it ended less than `within` ago. Then, and while it is open, the reply gives only the ticket's location, because
+    /// a whole view would be cached for every message. After that time, or for another customer, the reply is
+    /// ``ConversationReply/alreadyEnded``.
     indirect case follow(NewConversation, within: TimeSpan)  // wire: tag=30
-    /// Changes nothing: makes this id's shard keep the key that the request carries, with the hash of its body.
+    /// Changes nothing, but makes this id's shard store the request's idempotency key with the hash of its body.
     case claimKey  // wire: tag=13
     /// Links an anonymous conversation, or confirms its link to this customer. Replies with the view.
     case identify(CustomerID)  // wire: tag=28
@@ -31,59 +32,60 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     case claim(CustomerID)  // wire: tag=42 since=25
     /// Undoes the link to this customer, and drops the named identifiers of the conversation. Replies with the view.
     case unlink(CustomerID, dropping: [String])  // wire: tag=43 since=25 dropping.limit=NewConversation.attributeLimit
-    /// Forgets that it was this customer's, and all that was said; answered with what is there while it has not ended. Another
-    /// customer's stays as it is.
+    /// Erases the link to this customer and all messages. If the conversation is still open, replies with its view
+    /// instead. Another customer's conversation is not changed.
     case erase(CustomerID?)  // wire: tag=29
-    /// Where its live ticket stands. A repetition with the same key is told of the same ticket.
+    /// Returns the live ticket and its queue. A retry with the same idempotency key gets the same ticket.
     case locate  // wire: tag=26
     case end(by: AgentID?)  // wire: tag=6
-    /// Of a work item: how it ends, whoever has it.
+    /// Ends a work item for this reason, whichever agent has it.
     case finish(EndReason, by: AgentID?)  // wire: tag=23
     case abandon  // wire: tag=7
     indirect case change(ConversationChange)  // wire: tag=12
     case transfer(Transfer)  // wire: tag=15
-    /// The owner lets go, and the call goes to this number outside; here it ends.
+    /// The owner transfers the call to this external number, and the conversation ends.
     case transferOut(String, by: AgentID?)  // wire: tag=36
-    /// The customer is held while the owner asks somebody.
+    /// Holds the customer while the owner consults another agent.
     case consult(Transfer)  // wire: tag=18
-    /// The consulted agent takes over, or leaves.
+    /// Completes, cancels or swaps the consult.
     case changeConsult(ConsultChange, by: AgentID?)  // wire: tag=19
-    /// Somebody takes part beside the owner, or listens.
+    /// Adds a participant or listener beside the owner.
     case join(Participation, by: AgentID?)  // wire: tag=24
-    /// Somebody takes part no longer; the owner, where another one can have the customer.
+    /// Removes a participant. The owner can leave only if another participant can take over.
     case leave(SegmentID, by: AgentID?)  // wire: tag=25
-    /// The agent has accepted, but the customer could not be joined.
+    /// The agent accepted, but the customer could not be connected.
     case connectFailed(by: AgentID?)  // wire: tag=20
-    /// The customer hangs up, and is called when it is its turn. `boost` is added to the priority.
+    /// The customer hangs up and is called back in turn. `boost` is added to the priority.
     case callBack(Callback, boost: Int32)  // wire: tag=21
-    /// How the call to the customer went. The rules are those of the queue, as the asker has them.
+    /// Reports the outcome of a call to the customer, with the sender's copy of the queue's callback rules.
     case dialled(DialOutcome, CallbackRules, by: AgentID?)  // wire: tag=22
-    /// Hold, resume, park or unpark the connected contact; nil by somebody who may do it for the agent.
+    /// Holds, resumes, parks or unparks the contact. `by` is nil if the caller may act for the agent.
     case handle(HandlingChange, by: AgentID?)  // wire: tag=16
-    /// The code is one of those that the segment's queue allows.
+    /// The code must be one that the segment's queue allows.
     case wrapUp(SegmentID, code: String, notes: String, by: AgentID?)  // wire: tag=8
-    /// The segment's agent wants time after the contact, where its queue leaves that to the agent.
+    /// The segment's agent requests after-contact work, in a queue that leaves this to the agent.
     case requestWrapUp(SegmentID, by: AgentID?)  // wire: tag=27
-    /// The owner begins an interaction in a second medium, which is an entity of this name.
-    /// `after`: the one that was added last, which the asker has found to be over.
+    /// The owner starts an interaction in a second medium, as an entity with this id. `after` is the last one added,
+    /// which the sender has found to be over.
     case add(ConversationID, MediaType, QueueID, after: ConversationID?, by: AgentID?)  // wire: tag=33
-    /// Changes nothing: makes the shard keep, with the request's key, which added interaction the request means.
+    /// Changes nothing, but makes the shard store, under the idempotency key, which added interaction the request
+    /// means.
     case refer(ConversationID?)  // wire: tag=34
-    /// Why a supervisor intervenes, under the name by which the audit knows it.
+    /// Stores a supervisor's reason for an intervention, under the name by which the audit log refers to it.
     case giveReason(Attribute)  // wire: tag=35
-    /// Somebody writes in it; an agent, only while the customer is with it.
+    /// Adds a message. An agent may post only while connected to the customer.
     indirect case post(MessageContent)  // wire: tag=37
     /// Refused with ``ConversationReply/leaseLost(_:)`` unless the claim names the active lease.
     indirect case useLease(LeaseClaim, LeaseAction)  // wire: tag=40 since=24
     /// Also accepted after the end.
     indirect case reportDelivery(DeliveryReport)  // wire: tag=41 since=24
-    // Questions.
+    // Queries.
     case view  // wire: tag=9
-    /// All that it is, for a backup.
+    /// Returns the whole state, for a backup.
     case copy  // wire: tag=31
-    /// As a backup has it; answered with what is there where it is known.
+    /// Restores the state from a backup. If the conversation exists already, replies with the existing one.
     case restore([UInt8])  // wire: tag=32
-    /// Some of its messages, as a backup has them.
+    /// Archives a batch of the conversation's messages from a backup.
     case putAside([Archived])  // wire: tag=38 0.limit=ProtocolLimits.archiveBatch
     // From the node.
     case due  // wire: tag=10
@@ -97,28 +99,28 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     public var isRepeatable: Bool { if case .reportDelivery = self { true } else { isRead } }
 }
 
-/// What a conversation is made from. The id comes from the idempotency key, so that a retry finds the first.
+/// The initial values of a conversation. Its id derives from the idempotency key, so a retry finds the original.
 public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=23
     public var queue: QueueID
     public var division: String
     public var media: MediaType
-    /// Counts in the agents' utilization beside the medium.
+    /// A utilization label, which counts in addition to the medium.
     public var label: String?
     public var routing: RoutingRequest
     public var customer: [Attribute]  // wire: limit=Self.attributeLimit
     public var attributes: [Attribute]  // wire: limit=Self.attributeLimit
     public var externalID: String?
-    /// Who is never asked.
+    /// The agents who are never offered the conversation.
     public var excluded: [AgentID]  // wire: limit=Self.excludedLimit
-    /// The agent who has begun it, on behalf of the queue; nil where the customer has.
+    /// The agent who began it on behalf of the queue; nil if the customer did.
     public var outboundBy: AgentID?
-    /// Where the customer is called instead of waiting.
+    /// Set if the customer is called back instead of waiting.
     public var callback: Callback?
     /// The name of a work item.
     public var subject: String?
     public var identification = Identification.anonymous
     public var treatment: AppliedTreatment?
-    /// What its customer writes there later belongs to it, too.
+    /// The thread whose later messages also belong to this conversation.
     public var thread: ThreadID?
     /// The conversation to which it was added as a second medium.
     public var partOf: ConversationID?
@@ -133,7 +135,7 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
 
     public var isOutbound: Bool { outboundBy != nil || isAutomated }
 
-    /// Agents whom one interaction excludes.
+    /// The most agents that one interaction can exclude.
     public static let excludedLimit = 100
     public static let attributeLimit = 100
 
@@ -157,7 +159,7 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
         self.excluded = excluded
     }
 
-    /// What somebody has written of the customer, or for it, goes; what was routed stays.
+    /// Erases the customer's data and all free text. The routing data stays.
     package mutating func erase() {
         (customer, attributes, subject, externalID, treatment, thread) = ([], [], nil, nil, nil, nil)
         callback?.number = ""
@@ -167,16 +169,16 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
     }
 }
 
-/// The agent to whom a queue has given an interaction.
+/// The agent to whom a queue has connected an interaction.
 public struct Connection: Sendable, Equatable, WireValue {  // wire: since=23
     public let agent: AgentID
     public let attempt: UInt32
     public let offered: Instant
-    /// Whether the queue asks for a code after the contact.
+    /// Whether the queue requires a wrap-up code.
     public let owesCode: Bool
-    /// The agent has begun it.
+    /// Whether the agent began the interaction.
     public let isOwn: Bool
-    /// Why it was given to this agent.
+    /// Explains the choice of this agent.
     public let receipt: Shared<Receipt>?
     /// Whether the conversation starts parked, because its subscriber declined or missed the offer.
     public var isParked = false  // wire: since=24
@@ -194,7 +196,7 @@ public struct Connection: Sendable, Equatable, WireValue {  // wire: since=23
     }
 }
 
-/// A named text of the customer or of the case.
+/// A named text value that describes the customer or the case.
 public struct Attribute: Sendable, Equatable, WireValue {  // wire: since=23
     public var name: String
     public var value: String
@@ -205,7 +207,7 @@ public struct Attribute: Sendable, Equatable, WireValue {  // wire: since=23
     }
 }
 
-/// One agent's part in a conversation: ticket and attempt, as one opaque text in the API.
+/// Identifies one agent's part in a conversation by ticket and attempt. The API shows it as an opaque string.
 public struct SegmentID: Sendable, Hashable, WireValue {
     public let ticket: Ticket
     public let attempt: UInt32
@@ -234,51 +236,51 @@ public struct SegmentID: Sendable, Hashable, WireValue {
     }
 }
 
-/// What a conversation answers.
+/// The reply of a conversation.
 public enum ConversationReply: EntityMessage, Equatable {  // wire: since=23
     case done  // wire: tag=0
     case unknown  // wire: tag=1
-    /// `isNew` is false where an earlier request had created it: that one's stays, and nothing changed.
+    /// `isNew` is false if an earlier request created the conversation; nothing changed then.
     indirect case created(ConversationView, isNew: Bool)  // wire: tag=2
     case located(Ticket, QueueID)  // wire: tag=19
     indirect case view(ConversationView)  // wire: tag=3
-    /// An agent is connected: too late for what was asked; nothing changed.
+    /// Too late, because an agent is connected; nothing changed.
     case alreadyConnected  // wire: tag=4
-    /// It has ended already; nothing changed.
+    /// The conversation has ended already; nothing changed.
     case alreadyEnded  // wire: tag=5
-    /// Asked by an agent who is not the owner; nothing changed.
+    /// The requesting agent is not the owner; nothing changed.
     case notOwner  // wire: tag=6
     case unknownSegment  // wire: tag=7
-    /// The contact of this segment goes on; nothing changed.
+    /// This segment's contact has not ended; nothing changed.
     case segmentOpen  // wire: tag=8
-    /// No agent is connected who could transfer it; nothing changed.
+    /// The command needs a connected agent; nothing changed.
     case notConnected  // wire: tag=9
-    /// It is on its way to another queue; nothing changed.
+    /// The conversation is moving to another queue; nothing changed.
     case leaving  // wire: tag=10
-    /// The agent to whom it was to go is off queue; nothing changed.
+    /// The target agent is off queue; nothing changed.
     case agentOffQueue  // wire: tag=11
-    /// The contact is not in a state from which this leads; nothing changed.
+    /// The change does not apply to the contact's current handling; nothing changed.
     case handledOtherwise(Handling)  // wire: tag=12
-    /// A consult is under way; nothing changed.
+    /// A consult is in progress; nothing changed.
     case consulting  // wire: tag=13
-    /// No consult is under way that could end so; nothing changed.
+    /// There is no consult to which the change applies; nothing changed.
     case notConsulting  // wire: tag=14
-    /// The customer is called back already: hanging up is not giving up. Nothing changed.
+    /// The conversation is a callback, so hanging up does not abandon it; nothing changed.
     case isCallback  // wire: tag=15
-    /// The customer is being called, or has yet to be; nothing changed.
+    /// The callback has not reached the customer yet; nothing changed.
     case dialing  // wire: tag=16
-    /// Nobody is being called; nothing changed.
+    /// No call to the customer is in progress; nothing changed.
     case notDialing  // wire: tag=17
-    /// As many take part as may; nothing changed.
+    /// The participant limit is reached; nothing changed.
     case crowded  // wire: tag=18
     case copy([UInt8])  // wire: tag=20
-    /// It is in that medium itself, or has a second one, or is one; nothing changed.
+    /// The conversation is in that medium, has an open second medium, or is itself one; nothing changed.
     case mediumOpen  // wire: tag=21
-    /// The request means this added interaction; nil: two are open. Nothing changed.
+    /// The added interaction that the request means, or nil if two are open; nothing changed.
     case referred(ConversationID?)  // wire: tag=22
-    /// The place that a message was given. Never its words: answers are kept for repetitions, unsealed.
+    /// The message's number. The text is left out, because replies are cached for retries without encryption.
     case posted(UInt64, at: Instant)  // wire: tag=23 0.as=varint
-    /// Nobody writes in its medium; nothing changed.
+    /// The conversation's medium has no messages; nothing changed.
     case notWritten  // wire: tag=24
     /// The command needs a ticket, and the conversation is in self-service; nothing changed.
     case leased  // wire: tag=25 since=24
@@ -293,13 +295,13 @@ public enum EndReason: UInt8, Sendable, CustomStringConvertible, WireValue {  //
     case completed = 0
     case abandoned = 1
     case cancelled = 2
-    /// What an agent began could not be connected.
+    /// An interaction that an agent began could not be connected.
     case failed = 3
-    /// Its queue let go of it.
+    /// An overflow rule of its queue ended it.
     case flowOut = 4
-    /// A callback that reached nobody, as often as its queue tries.
+    /// A callback used all its attempts without reaching the customer.
     case exhausted = 5
-    /// Its owner gave it to a number outside.
+    /// Its owner transferred it to an external number.
     case transferredOut = 6
     /// A work item passed its expiration date without an agent.
     case expired = 7  // wire: since=24

@@ -1,41 +1,41 @@
 public import Primitives
 
-/// What may be told of a conversation from its own log; the live ticket is the queue's to tell.
+/// A conversation as its own log has it. Only the queue knows the state of the live ticket.
 public struct ConversationView: Sendable, Equatable, WireValue {  // wire: since=23
     public var id: ConversationID
     public var work: NewConversation
     public var created: Instant
-    /// When the interaction began that it is in, or was in last: a thread has several.
+    /// When the current or last interaction began. A thread has several.
     public var began: Instant
-    /// Since when it waits, or has waited last.
+    /// When the current or last wait began.
     public var waitingSince: Instant
     public var ticket: UInt32
     public var ended: Instant?
     public var endReason: EndReason?
-    /// The number outside to which it was transferred.
+    /// The external number to which it was transferred.
     public var transferredTo: String?
     public var owner: AgentID?
-    /// Of the owner.
+    /// How the owner is handling it.
     public var handling: Handling
-    /// On its way to another queue, or to its end.
+    /// Whether it is moving to another queue or ending.
     public var isLeaving: Bool
-    /// Who takes part beside the owner, or is asked to.
+    /// The connected and invited participants other than the owner.
     public var participants: [Participant]  // wire: limit=ProtocolLimits.participants
     public var segments: [Segment]  // wire: limit=1_000
-    /// Interactions in a second medium, the oldest first; all but the last are over.
+    /// The interactions in a second medium, oldest first. Only the last can be open.
     public var added: [AddedInteraction]  // wire: limit=AddedInteraction.limit
-    /// Why supervisors have intervened, by the names that the audit has.
+    /// Supervisors' reasons for interventions, under the names by which the audit log refers to them.
     public var reasons: [Attribute]  // wire: limit=ProtocolLimits.reasons
-    /// Nil where nothing was written, or is forgotten.
+    /// Nil if there are no messages, or they were erased.
     public var transcript: Transcript?
 
-    /// The owner asks somebody; true once they talk.
+    /// Nil without a consult; true once the consulted agent is connected.
     public var consultTalks: Bool? { participants.first { $0.role == .consult }.map(\.talks) }
 
     /// An open work item without a ticket.
     public var isShelved: Bool { work.isShelved && ended == nil }
 
-    /// The customer is not on the line yet.
+    /// Whether it is a callback that has not reached the customer yet.
     public var isToBeCalled: Bool { work.callback.map { !$0.isReached } ?? false }
 
     /// Creates the view of a conversation in which nothing has happened yet.
@@ -47,7 +47,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {  // wire: since
     }
 }
 
-/// One agent's part in a conversation, from the offer to the code.
+/// One agent's part in a conversation, from the offer to the wrap-up code.
 ///
 /// A conversation's state stores segments in a compact, hand-written encoding: add a new field there too.
 public struct Segment: Sendable, Equatable, WireValue {  // wire: since=23
@@ -82,15 +82,15 @@ public struct Segment: Sendable, Equatable, WireValue {  // wire: since=23
     public package(set) var notes: String?
     /// True when the code was set because time ran out.
     public package(set) var codeByDefault = false
-    /// Whether its queue, or its agent, asks for a code.
+    /// Whether the queue requires a wrap-up code, or the agent requested after-contact work.
     public package(set) var owesCode: Bool
-    /// The agent has begun it: nobody waited, and no queue counts it.
+    /// Whether the agent began it. Then no customer waited, and no queue counts it.
     package let isOwn: Bool
     public package(set) var role = SegmentRole.owner
-    /// Why it was offered to this agent; nil where that went down with a lost queue.
+    /// Explains the choice of this agent. Nil if it was lost with the queue's shard.
     public package(set) var receipt: Shared<Receipt>?
 
-    /// The code may have been given before the queue's word of the end came.
+    /// The code can arrive before the queue reports the end of the contact.
     package var awaitsCode: Bool { owesCode && code == nil && !codeByDefault }
 
     /// Declined, or not answered.

@@ -1,14 +1,14 @@
 public import Primitives
 
-/// What somebody writes in a conversation (CE18, CE34).
+/// The content of a message in a conversation (CE18, CE34).
 public struct MessageContent: Sendable, Equatable, WireValue {  // wire: since=23
     public enum Sender: Sendable, Equatable, WireValue {  // wire: since=23
         case customer  // wire: tag=0
         case agent(AgentID)  // wire: tag=1
-        /// A greeting, an automatic reply, a bot.
+        /// A greeting, an automatic reply or a bot.
         case system  // wire: tag=2
 
-        /// As the API and events call it.
+        /// The name in the API and in events.
         public var name: String {
             switch self {
             case .customer: "customer"
@@ -20,7 +20,7 @@ public struct MessageContent: Sendable, Equatable, WireValue {  // wire: since=2
         public var agent: AgentID? { if case .agent(let agent) = self { agent } else { nil } }
     }
 
-    /// A file that lies elsewhere: the cluster never fetches it.
+    /// A link to a file that is stored elsewhere. The cluster never fetches it.
     public struct Attachment: Sendable, Equatable, WireValue {  // wire: since=23
         public let name: String
         public let contentType: String

@@ -1,16 +1,16 @@
 public import Primitives
 
-/// Somebody beside the owner, with a ticket beside the conversation's own (docs/models/offer_consult.py).
+/// An agent who takes part beside the owner, with a separate ticket (docs/models/offer_consult.py).
 public struct Participant: Sendable, Equatable, WireValue {  // wire: since=23
     public let ticket: UInt32  // wire: as=varint
     public let queue: QueueID
     /// `consult` or `conference`.
     public package(set) var role: SegmentRole
-    /// Nil where the queue looks for somebody.
+    /// The invited agent; nil if the queue chooses one.
     public let asked: AgentID?
-    /// Once they talk.
+    /// Set once the agent is connected.
     public package(set) var connection: ConnectedAgent?
-    /// Its ticket is withdrawn.
+    /// Whether its ticket is being withdrawn.
     public package(set) var isLeaving = false
 
     public var talks: Bool { connection != nil && !isLeaving }
@@ -21,14 +21,14 @@ public struct Participant: Sendable, Equatable, WireValue {  // wire: since=23
     }
 }
 
-/// Somebody who is to take part beside the owner (routing-semantics 7).
+/// A request to add a participant beside the owner (routing-semantics 7).
 public struct Participation: Sendable, Equatable, WireValue {  // wire: since=23
     public var agent: AgentID
     /// `conference`, `monitor` or `coach`.
     public var role: SegmentRole
-    /// The agent joins by itself, and is not asked first.
+    /// Whether the agent joins on its own initiative, without an offer.
     public var isOwn: Bool
-    /// As it was when it was asked for.
+    /// Whether the agent was free at the time of the request.
     public var isFree: Bool
 
     public init(_ agent: AgentID, as role: SegmentRole, isOwn: Bool = false, isFree: Bool = true) {

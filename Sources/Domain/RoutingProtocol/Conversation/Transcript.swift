@@ -1,8 +1,9 @@
 public import Primitives
 
-/// What a conversation knows of its messages. They themselves are put aside, sealed with its key (decision 0033).
+/// The metadata of a conversation's messages. The messages are archived, encrypted with its key (decision 0033).
 ///
-/// Invariants: messages are numbered from 1 without a gap, and a later one has a later time, so the archive has them in order.
+/// Invariants: messages are numbered from 1 without gaps, and their times increase strictly, so the archive stores them
+/// in order.
 public struct Transcript: Sendable, Equatable, WireValue {  // wire: since=23
     /// Encrypts the messages. An erasure deletes it.
     let key: [UInt8]
@@ -16,31 +17,31 @@ public struct Transcript: Sendable, Equatable, WireValue {  // wire: since=23
 
     package init(key: [UInt8]) { self.key = key }
 
-    /// The time of a message that comes now.
+    /// Returns the time to give a message that arrives now.
     package func next(at now: Instant) -> Instant { max(now, last + .microseconds(1)) }
 
     package mutating func note(at time: Instant) { (count, last) = (count &+ 1, time) }
 
     package mutating func inherit() { inherited = count }
 
-    /// Of one that comes from outside.
+    /// Returns whether a transcript from a backup can accept more messages.
     package func canContinue(with sealer: any Sealer) -> Bool { count < .max / 2 && key.count == sealer.newKey().count }
 
-    /// The form in which a message is put aside (docs/log-format.md).
+    /// Returns a message in the archive's encoding (docs/log-format.md).
     public func archived(_ message: PostedMessage, by sealer: any Sealer) -> Archived {
         Archived(at: message.time, sealer.seal(message.encoded, with: key))
     }
 
-    /// Nil for what is none of its messages.
+    /// Decrypts an archive item. Returns nil if it is not a message of this transcript.
     public func message(in archived: [UInt8], by sealer: any Sealer) -> PostedMessage? {
         sealer.open(archived, with: key).flatMap { try? PostedMessage(decoding: $0) }
     }
 }
 
-/// A message with its place in a transcript.
+/// A message with its number in a transcript.
 public struct PostedMessage: Sendable, Equatable, WireValue {  // wire: since=23
     public let number: UInt64  // wire: as=varint
-    /// When the conversation took it.
+    /// When the conversation accepted it.
     public let time: Instant
     public let content: MessageContent
 

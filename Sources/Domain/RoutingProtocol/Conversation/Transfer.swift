@@ -1,17 +1,17 @@
 public import Primitives
 
-/// A blind transfer: whoever is connected lets go, and the conversation waits for the next agent (routing-semantics 7).
+/// A blind transfer: the connected agent leaves, and the conversation waits for the next one (routing-semantics 7).
 public struct Transfer: Sendable, Equatable, WireValue {
     public enum Target: Sendable, Equatable {
         case queue(QueueID)
-        /// Waits for this one agent first, in the queue where it is and at its age. `isOnQueue`: as it was when it was asked.
+        /// Waits for this agent first, in the same queue and keeping its age. `isOnQueue` is as of the request.
         case agent(AgentID, isOnQueue: Bool)
     }
 
     public var target: Target
-    /// By the connected agent; nil by somebody who may do it for them.
+    /// The connected agent; nil if the caller may act for that agent.
     public var by: AgentID?
-    /// In another queue it stands where it would stand had it waited there all the time.
+    /// Whether it ranks in the new queue as if it had waited there from the start.
     public var keepsAge: Bool
     public var priority: Int32?
     public var skills: [SkillRequest]?
@@ -27,7 +27,7 @@ public struct Transfer: Sendable, Equatable, WireValue {
         self.skills = skills
     }
 
-    /// What travels along. Whom it aimed at before does not.
+    /// Returns the routing request after the transfer. Earlier targets and table decisions are dropped.
     package func applied(to routing: RoutingRequest) -> RoutingRequest {
         var routing = ConversationChange(priority: priority, skills: skills).applied(to: routing)
         routing.targets = TargetedAgents()
@@ -65,12 +65,12 @@ public struct Transfer: Sendable, Equatable, WireValue {
     }
 }
 
-/// Where a conversation goes when its ticket is out of its line.
+/// Where a conversation goes once its ticket is withdrawn.
 public struct Destination: Sendable, Equatable, WireValue {  // wire: since=23
     public let queue: QueueID
-    /// False where the wait begins anew.
+    /// False if the wait restarts.
     public let keepsAge: Bool
-    /// Who gave it away, and is not asked at once.
+    /// The transferring agent, who is excluded for a while.
     public let leaver: AgentID?
 
     public init(_ queue: QueueID, keepsAge: Bool = true, leaver: AgentID? = nil) {
@@ -80,11 +80,11 @@ public struct Destination: Sendable, Equatable, WireValue {  // wire: since=23
     }
 }
 
-/// What the owner does with a consult.
+/// The owner's action on a consult.
 public enum ConsultChange: String, Sendable, CaseIterable, WireValue {  // wire: since=23
-    /// The customer is whom it consulted's.
+    /// The consulted agent becomes the owner.
     case complete  // wire: tag=0
     case cancel  // wire: tag=1
-    /// From the one to whom it talks to the other, who waits.
+    /// The owner switches between the customer and the consulted agent.
     case swap  // wire: tag=2
 }

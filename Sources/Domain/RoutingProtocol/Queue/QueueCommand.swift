@@ -1,63 +1,64 @@
 public import Primitives
 
-/// Everything that a queue is asked or told. Names are those of the offer protocol, section 3.
+/// The commands of a queue. Their names follow offer-protocol section 3.
 public enum QueueCommand: EntityCommand, Equatable {  // wire: since=23
     // From the conversation, logged.
     indirect case enqueue(Enqueue)  // wire: tag=1
     case withdraw(Ticket, WithdrawKind)  // wire: tag=2
-    /// What it asks from now on, and the number at which its customer is to be called back; an offer that rings is not
-    /// disturbed.
+    /// Replaces the routing request and, with `callsBack`, turns the ticket into a callback to that number. A ringing
+    /// offer is not disturbed.
     case change(Ticket, RoutingRequest, callsBack: String? = nil)  // wire: tag=17
-    /// The connected agent and the customer were never joined. `retryAt`: when to call the customer again.
+    /// The agent accepted, but the customer was never connected. `retryAt` is when to call the customer again.
     case failed(Ticket, attempt: UInt32, retryAt: Instant? = nil)  // wire: tag=18
-    /// Work has a code that its agent did not know when it was done with, perhaps instead of another one.
+    /// Reports a wrap-up code that was set after the agent finished the work, possibly replacing another.
     case coded(HandledWork, insteadOf: String?)  // wire: tag=27
     /// The agent of this consult or conference ticket is now the owner.
     case handedOver(Ticket)  // wire: tag=32 since=24
     // From the agent, logged.
     case ringing(Ticket, attempt: UInt32, AgentID)  // wire: tag=3
     case refused(Ticket, attempt: UInt32, AgentSnapshot)  // wire: tag=4
-    /// `beaten`: the best bids of other queues that the agent has passed over, for the receipt.
+    /// `beaten` has the best bids of other queues that the agent passed over, for the receipt.
     // wire: tag=5 beaten.limit=Receipt.othersListed
     case award(Ticket, reservation: UInt64, media: MediaType, AgentSnapshot, beaten: [Rank] = [])
     case release(Ticket, attempt: UInt32, AgentID)  // wire: tag=6
     case decline(Ticket, attempt: UInt32, AgentID, why: DeclineReason)  // wire: tag=7
-    /// The agent is done with an interaction.
+    /// The agent finished an interaction.
     case worked(HandledWork, Ticket, AgentID)  // wire: tag=19
     // From the agent, soft.
-    /// `awards` are under way and may be for what waits here: so many more of the best are bid. `queues`: all of the
-    /// agent's, where it has several and room for more.
+    /// `awards` counts the agent's awards in flight. They may be for this queue's best tickets, so it bids that many
+    /// more. `queues` lists all the agent's queues, if it has several and has free capacity.
     // wire: tag=8 longTag=30 awards.as=UInt8 queues.limit=ProtocolLimits.sharedQueues
     case available(AgentSnapshot, awards: Int, queues: [QueueID] = [])
     case status(Ticket, attempt: UInt32, AgentID)  // wire: tag=9
     // From other queues, soft.
-    /// Asks how this queue stands.
+    /// Requests this queue's metrics.
     case measure(for: QueueID)  // wire: tag=20
     case measured(QueueID, QueueMetrics)  // wire: tag=21
-    /// On the agent's word of this sequence, the sender has pushed to it the last of a medium that it has room for.
+    /// The sender has pushed a ticket that uses the agent's last capacity for a medium, based on the snapshot with this
+    /// sequence.
     case spokenFor(AgentID, MediaType, sequence: Instant)  // wire: tag=31
     // From the desktop, requests.
-    /// What waits is this agent's at once: ``Approach/taken`` or ``Approach/forced``.
+    /// Connects a waiting ticket to this agent at once: ``Approach/taken`` or ``Approach/forced``.
     case assign(Ticket, to: AgentID, Approach)  // wire: tag=28
     case acceptOffer(OfferID, AgentID)  // wire: tag=10
     case declineOffer(OfferID, AgentID)  // wire: tag=11
     /// A closed service line of this queue refused a contact.
     case turnedAway(MediaType, line: String)  // wire: tag=33 since=24
-    // Questions.
+    // Queries.
     case settings  // wire: tag=34 since=24
     case waiting(limit: UInt32)  // wire: tag=12
-    /// How many interactions it has: in the line, to be called later, or with agents.
+    /// Counts the queue's tickets: waiting, scheduled, or with agents.
     case openTickets  // wire: tag=25
-    /// A page of the interactions that it has, wherever they stand.
+    /// Returns a page of the queue's interactions, in any state.
     case interactions(after: ConversationID?, limit: UInt32)  // wire: tag=29
     /// The first 1,000 work items that ring at an agent.
     case alertingWorkItems  // wire: tag=36 since=24
     case ticket(Ticket)  // wire: tag=13
     case whyWaiting(Ticket)  // wire: tag=26
-    /// What a new interaction would wait.
+    /// Estimates the wait of a new interaction.
     case expectedWait(MediaType, [SkillRequest])  // wire: tag=22 1.limit=RoutingRequest.skillLimit
     case figures  // wire: tag=23
-    /// Only one open callback of a queue has a number: the first that claims it.
+    /// Claims a phone number for a callback. The first claim wins, so a queue has one open callback for each number.
     case claim(number: String, ConversationID)  // wire: tag=24
     // From the node.
     indirect case configure(QueueSettings)  // wire: tag=14
@@ -78,25 +79,26 @@ public enum QueueCommand: EntityCommand, Equatable {  // wire: since=23
     }
 }
 
-/// What a conversation enters a line with.
+/// The data with which a conversation enters a queue.
 public struct Enqueue: Sendable, Equatable, WireValue {  // wire: since=23
     public var ticket: Ticket
     public var media: MediaType
     public var label: String?
     public var routing: RoutingRequest
-    /// Set when the conversation keeps its place from before; nil takes the queue's own stamp.
+    /// Set if the conversation keeps its age. If nil, the queue uses its own clock.
     public var waitingSince: Instant?
     public var exclusions: Exclusions
-    /// What the agent who takes it will be.
+    /// The role of the agent who takes the ticket.
     public var role: SegmentRole
-    /// Nil: whom the queue chooses.
+    /// Nil if the queue chooses the agent.
     public var assignment: Assignment?
-    /// Whom it is to call, where a customer is to be called back.
+    /// The phone number, for a callback.
     public var number: String?
-    /// Whether a customer waits in the line with it.
+    /// Whether the ticket represents a customer in the waiting list.
     public var isOffered: Bool { role == .owner && assignment == nil }
 
-    /// Whether its time in the line is still to come. Only a callback's may be: clocks differ a little.
+    /// Returns whether the ticket is scheduled for later. Only a callback can be; for others, a future time is clock
+    /// skew.
     package func isAhead(of time: Instant, _ waitingSince: Instant) -> Bool {
         media == .callback && waitingSince > time
     }
@@ -118,43 +120,43 @@ public struct Enqueue: Sendable, Equatable, WireValue {  // wire: since=23
     }
 }
 
-/// Why a ticket is taken out of its line.
+/// Why a conversation withdraws its ticket.
 public enum WithdrawKind: UInt8, Sendable, WireValue {  // wire: since=23
     /// Abandon, end of work, expiry, cancel: always takes effect.
     case end = 0
-    /// To another line while nobody is connected; `tooLate` once somebody is.
+    /// A move to another queue. The reply is `tooLate` if an agent is connected.
     case move = 1
     /// By or for the owner: always takes effect.
     case transfer = 2
-    /// A consult is called off: always takes effect, and whoever was asked owes nothing.
+    /// A consult is cancelled: always takes effect, and the consulted agent has no after-contact work.
     case callOff = 3
-    /// The customer gave up: as `end`.
+    /// The customer gave up. Otherwise like `end`.
     case abandon = 4
 }
 
-/// What a queue may know of an agent: soft, and true when it was sent.
+/// An agent's availability, as sent to its queues. It is soft state, and may be stale on arrival.
 public struct AgentSnapshot: Sendable, Equatable, WireValue {  // wire: since=23 validated
     public var agent: AgentID
-    /// Shard time of the agent when this was said; an older word never replaces a newer.
+    /// The time on the agent's shard when the snapshot was taken. An older snapshot never replaces a newer one.
     public var sequence: Instant
-    /// On queue and responding, with or without room.
+    /// On queue and responding, with or without free capacity.
     public var isAvailable: Bool
-    /// What more can be taken; nothing when the agent is not available.
+    /// The remaining capacity; none if the agent is not available.
     public var room: RemainingCapacity
-    /// What could be taken were nothing of another medium in hand; nil where the agent is never kept for one.
+    /// The remaining capacity if the agent had no work of other media. Nil unless it can be reserved for a medium.
     public var roomAlone: RemainingCapacity?
-    /// What the agent is kept for: the queue goes on telling whether that waits.
+    /// The ticket that the agent is reserved for. Its queue keeps that ticket as the prospect while it waits.
     public var keptFor: Ticket?
     public var skills: [HeldSkill]  // wire: limit=500
     public var idleSince: Instant
-    /// The same without the moment of going on queue.
+    /// Like `idleSince`, but going on queue does not reset it.
     public var lastEnd: Instant
-    /// The same as `idleSince` without work that the agent has begun.
+    /// Like `idleSince`, but ignoring work that the agent began.
     public var idleFromInbound: Instant
-    /// How many of each medium are in hand, and how many may be.
+    /// The number of assigned interactions in each medium. `maximum` has the limits.
     public var load: PerMedia
     public var maximum: PerMedia
-    /// Thousandths of the agent's time that go to the queue which is told this (routing-semantics 9).
+    /// The thousandths of the agent's time that go to the receiving queue (routing-semantics 9).
     public var timeShare: Int = TimeShares.whole  // wire: as=varint
 
     public init(
@@ -178,7 +180,7 @@ public struct AgentSnapshot: Sendable, Equatable, WireValue {  // wire: since=23
         guard timeShare <= TimeShares.whole else { throw .unknownTag("share of time", timeShare) }
     }
 
-    /// When the idle clock of a queue began (routing-semantics 3).
+    /// Returns when the agent became idle by a queue's idle clock (routing-semantics 3).
     package func idleSince(by clock: IdleClock) -> Instant {
         switch clock {
         case .any: idleSince
@@ -187,43 +189,43 @@ public struct AgentSnapshot: Sendable, Equatable, WireValue {  // wire: since=23
         }
     }
 
-    /// The share of what the agent may have of a medium that it has in hand.
+    /// Returns the fraction of the agent's capacity for a medium that is in use.
     package func share(of media: MediaType) -> Double {
         room.weightShare ?? Double(load[media]) / Double(max(1, maximum[media]))
     }
 }
 
-/// What a queue answers.
+/// The reply of a queue.
 public enum QueueReply: EntityMessage, Equatable {  // wire: since=23
     case done  // wire: tag=0
-    /// The accept is committed: the work is this agent's.
+    /// The accept is committed, and the agent has the work.
     case accepted(Ticket)  // wire: tag=1
-    /// Over, taken by somebody else, or never offered to this agent: 410, nothing changed.
+    /// The offer has ended, went to another agent, or was never made to this one: HTTP 410, and nothing changed.
     case gone  // wire: tag=2
     case waiting(total: UInt32, [QueuedTicketView])  // wire: tag=3 1.limit=1_000
     case openTickets(UInt32)  // wire: tag=8
-    /// Behind `next` come more.
+    /// `next` is the cursor for the next page, if there is one.
     case interactions([QueuedTicketView], next: ConversationID?)  // wire: tag=10 0.limit=1_000
     indirect case ticket(QueuedTicketView?)  // wire: tag=4
-    /// nil: it does not wait here.
+    /// Nil if the ticket is not waiting here.
     indirect case reason(WhyWaiting?)  // wire: tag=9
-    /// nil: nobody can tell. With how good such words of the queue have been.
+    /// The estimate, or nil if none is possible, and the accuracy of the queue's past estimates.
     case wait(ExpectedWait?, WaitEstimateCalibration?)  // wire: tag=5
-    /// With how many wait now.
+    /// The statistics, and the number of tickets waiting now.
     indirect case figures(QueueFigures, waiting: UInt32)  // wire: tag=6
     /// Another callback has the number.
     case taken(ConversationID)  // wire: tag=7
     indirect case settings(QueueSettings)  // wire: tag=11 since=24
 }
 
-/// What may be told of a ticket. The nonce of an attempt is not part of it.
+/// A ticket as queries return it. The attempt's nonce is left out.
 public struct QueuedTicketView: Sendable, Equatable, WireValue {  // wire: since=23
     public enum State: UInt8, Sendable, WireValue {  // wire: since=23
         case waiting = 0
         case held = 1
         case alerting = 2
         case connected = 3
-        /// Its time is to come.
+        /// A callback that is not due yet.
         case scheduled = 4
     }
 
@@ -232,16 +234,16 @@ public struct QueuedTicketView: Sendable, Equatable, WireValue {  // wire: since
     public var media: MediaType
     public var priority: Int32
     public var waitingSince: Instant
-    /// 1 for the first in line; 0 when not waiting.
+    /// The position in the waiting list, from 1; 0 if the ticket is not waiting.
     public var position: UInt32
     public var agent: AgentID?
     public var attempt: UInt32
     public var since: Instant
-    // Only for a question about this one ticket:
+    // The following fields are set only in a query for a single ticket.
     public var finished: [FinishedAttempt]  // wire: limit=1_000
-    /// Why it is offered to `agent`, until the conversation has heard of it.
+    /// Explains the offer to `agent`. Nil once it has been sent to the conversation.
     public var receipt: Shared<Receipt>?
-    /// From now on.
+    /// The estimated remaining wait.
     public var expectedWait: ExpectedWait?
 
     public init(

@@ -2,63 +2,63 @@ public import Primitives
 
 /// Why a ticket waits at this moment, and what changes next (routing-semantics 12).
 public struct WhyWaiting: Sendable, Equatable {
-    /// What keeps an agent from being given it, the first of these that applies.
+    /// Why an agent is not given the ticket. The first case that applies counts.
     public enum Obstacle: String, Sendable, CaseIterable, WireValue {  // wire: since=23
         /// Off queue, or not responding.
         case away  // wire: tag=0
-        /// Nothing was heard yet: the queue has just changed its leader, or asks for the first time.
+        /// The queue has no snapshot of the agent yet, because its leader is new or it has only just asked.
         case unheard  // wire: tag=1
-        /// The interaction does not ask this agent, now or ever.
+        /// The interaction excludes this agent, temporarily or permanently.
         case excluded  // wire: tag=2
-        /// A ring, a delay, or a preferred agent's score keeps it closed to this agent.
+        /// The agent is not admitted yet, because of its ring, its delay or its score as a preferred agent.
         case notYetOpen  // wire: tag=3
         case unskilled  // wire: tag=4
-        /// Without room for one more of this medium.
+        /// No capacity for another interaction of this medium.
         case busy  // wire: tag=5
-        /// Free, and in the moment of being asked.
+        /// Free, and about to receive a bid or an offer.
         case beingAsked  // wire: tag=6
     }
 
-    /// What a rule or the clock does next.
+    /// A change that the ticket's next timer brings.
     public enum Change: String, Sendable, CaseIterable, WireValue {  // wire: since=23
-        /// A callback's time in the line comes.
+        /// A scheduled callback enters the waiting list.
         case entersLine  // wire: tag=0
         /// The stage for named agents is over.
         case stageEnds  // wire: tag=1
         case ringOpens  // wire: tag=2
         case groupsOpen  // wire: tag=3
-        /// A rule of `conditionalGroups` is looked at.
+        /// A rule of `conditionalGroups` is evaluated.
         case ruleIsAsked  // wire: tag=4
-        /// Fewer skills are asked, or lower levels.
+        /// Fewer skills or lower levels are required.
         case asksLess  // wire: tag=5
-        /// Members with a delay, or with lower scores, come in.
+        /// Members with a delay, or preferred agents with lower scores, are admitted.
         case agentsJoin  // wire: tag=6
-        /// Somebody who declined may be asked again.
+        /// An excluded agent can be offered the ticket again.
         case exclusionEnds  // wire: tag=7
         case flowsOut  // wire: tag=8
-        /// The hours begin or end in which customers are called.
+        /// The callable hours begin or end.
         case callableHours  // wire: tag=9
     }
 
     public var stage: StageProgress.Stage
-    /// Since when it is in this stage.
+    /// When the ticket entered this stage.
     public var stageSince: Instant
-    /// From 1; nil where the queue has none.
+    /// The open ring, from 1; nil if the queue has no rings.
     public var ring: UInt32?
     /// When that ring opened.
     public var ringSince: Instant?
     public var groups: [String]
-    /// Asked now, after relaxation.
+    /// The skills required now, after relaxation.
     public var skills: [SkillRequest]
-    /// The skills that it came with and that are not asked any more.
+    /// The original skills that are no longer required.
     public var dropped: [String]
     public var position: UInt32
-    /// Since when it stands first in the line; nil at another place.
+    /// When the ticket became first in the waiting list; nil if it is not first.
     public var firstSince: Instant?
     public var waiting: UInt32
-    /// How many agents have which obstacle; nobody is counted twice.
+    /// The number of agents with each obstacle. Each agent counts once.
     public var obstacles: [Obstacle: UInt32]
-    /// Of those who are unskilled: how many lack a skill, or its level, by the skill's name.
+    /// By skill name, the number of unskilled agents who lack that skill or its level.
     public var lacking: [String: UInt32]
     public var nextChange: Instant?
     public var changes: [Change]

@@ -53,7 +53,7 @@ public struct WorkItemStatus: Sendable, Equatable, WireValue {  // wire: since=2
     public init(_ name: String, category: StatusCategory) { (self.name, self.category) = (name, category) }
 }
 
-/// The status and place of a work item, and how much of its plan has happened.
+/// The status and location of a work item, and how much of its plan has happened.
 public struct WorkItemProgress: Sendable, Equatable, WireValue {  // wire: since=24
     public package(set) var status: WorkItemStatus
     /// Stays set while an agent has the item from this bin.
