@@ -9,7 +9,7 @@ struct LinearizationSearch<Model: SequentialModel> {
     private struct Response {
         var operation: Int
         /// Ascending indices of what was invoked and not answered before; the operation itself among them.
-        var underWay: [Int]
+        var inFlight: [Int]
     }
 
     private let model: Model
@@ -50,7 +50,7 @@ struct LinearizationSearch<Model: SequentialModel> {
             push(place + 1, next)
             return
         }
-        let others = responses[place].underWay.filter { $0 != wanted && !way.contains($0) }
+        let others = responses[place].inFlight.filter { $0 != wanted && !way.contains($0) }
         for index in others where operations[index].completed == nil { take(index, place, way) }
         for index in others where operations[index].completed != nil { take(index, place, way) }
         for state in step(way, wanted) {
@@ -96,13 +96,13 @@ struct LinearizationSearch<Model: SequentialModel> {
         }
         events.sort { $0 < $1 }
         var responses: [Response] = []
-        var underWay: [Int] = []
+        var inFlight: [Int] = []
         for event in events {
             if event.kind == 0 {
-                underWay = underWay.inserting(event.operation)
+                inFlight = inFlight.inserting(event.operation)
             } else {
-                responses.append(Response(operation: event.operation, underWay: underWay))
-                underWay.removeAll { $0 == event.operation }
+                responses.append(Response(operation: event.operation, inFlight: inFlight))
+                inFlight.removeAll { $0 == event.operation }
             }
         }
         return responses

@@ -10,7 +10,7 @@ extension Scenario {
         func count(_ skills: [SkillRequest]?) { for skill in skills ?? [] { requests[skill, default: 0] += 1 } }
         for interaction in interactions { count(interaction.skills) }
         for control in controls {
-            switch control.deed {
+            switch control.action {
             case .agentSkills(_, let skills): held.formUnion(skills)
             case .edit(_, let edit): count(edit.skills)
             case .transfer(_, let transfer): count(transfer.skills)

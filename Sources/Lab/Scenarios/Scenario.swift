@@ -132,7 +132,7 @@ public struct Scenario: Sendable {
 
     /// Something that somebody does at a time.
     public struct Control: Sendable {
-        public enum Deed: Sendable {
+        public enum Action: Sendable {
             /// nil: as it is.
             case presence(AgentID, Presence?, onQueue: Bool?)
             case connection(AgentID, isLost: Bool)
@@ -146,11 +146,11 @@ public struct Scenario: Sendable {
         }
 
         public var at: Instant
-        public var deed: Deed
+        public var action: Action
 
-        public init(at: Instant, deed: Deed) {
+        public init(at: Instant, action: Action) {
             self.at = at
-            self.deed = deed
+            self.action = action
         }
     }
 

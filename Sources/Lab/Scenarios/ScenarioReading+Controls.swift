@@ -9,15 +9,15 @@ extension ScenarioReading {
         let at = Instant.zero + (value["at"].flatMap(RuleReading.span) ?? .zero)
         let agent = agentID(value["agent"], "\(pointer)/agent")
         let interaction = interactionName(value["interaction"], "\(pointer)/interaction")
-        let deed: Scenario.Control.Deed?
+        let action: Scenario.Control.Action?
         switch (agent, interaction) {
-        case (let agent?, nil): deed = self.deed(of: agent, value, pointer)
-        case (nil, let interaction?): deed = self.deed(to: interaction, value, pointer)
+        case (let agent?, nil): action = self.action(of: agent, value, pointer)
+        case (nil, let interaction?): action = self.action(to: interaction, value, pointer)
         default:
             note(pointer, "names one agent, or one interaction")
             return nil
         }
-        return deed.map { Scenario.Control(at: at, deed: $0) }
+        return action.map { Scenario.Control(at: at, action: $0) }
     }
 
     /// The one group of members that is there; a control does one thing.
@@ -34,9 +34,9 @@ extension ScenarioReading {
         return found[0]
     }
 
-    private mutating func deed(
+    private mutating func action(
         of agent: AgentID, _ value: JSONValue, _ pointer: String
-    ) -> Scenario.Control.Deed? {
+    ) -> Scenario.Control.Action? {
         let groups = [["presence", "onQueue"], ["connection"], ["utilization"], ["skills"]]
         switch chosen(groups, in: value, pointer) {
         case 0:
@@ -49,9 +49,9 @@ extension ScenarioReading {
         }
     }
 
-    private mutating func deed(
+    private mutating func action(
         to interaction: String, _ value: JSONValue, _ pointer: String
-    ) -> Scenario.Control.Deed? {
+    ) -> Scenario.Control.Action? {
         let edit = ["priority", "skills", "queue", "routingAgeOffset"]
         switch chosen([edit, ["transfer"], ["consult"], ["action"], ["callback"]], in: value, pointer) {
         case 0:
@@ -73,7 +73,7 @@ extension ScenarioReading {
 
     private mutating func transfer(
         of interaction: String, _ value: JSONValue, _ pointer: String
-    ) -> Scenario.Control.Deed? {
+    ) -> Scenario.Control.Action? {
         let target: Scenario.Transfer.Target
         switch (queueID(value["queue"], "\(pointer)/queue"), agentID(value["agent"], "\(pointer)/agent")) {
         case (let queue?, nil): target = .queue(queue)

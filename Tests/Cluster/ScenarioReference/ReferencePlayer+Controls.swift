@@ -4,8 +4,8 @@ import Scenarios
 
 /// What somebody does: agents to themselves, and everybody to interactions (sections 5, 7 and 8).
 extension ReferencePlayer {
-    mutating func carryOut(_ deed: Scenario.Control.Deed) {
-        switch deed {
+    mutating func carryOut(_ action: Scenario.Control.Action) {
+        switch action {
         case .presence(let agent, let presence, let onQueue): setPresence(agent, presence, onQueue)
         case .connection(let agent, let isLost): isLost ? lose(agent) : comeBack(agent)
         case .utilization(let agent, let utilization):

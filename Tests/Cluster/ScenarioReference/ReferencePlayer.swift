@@ -50,7 +50,7 @@ package struct ReferencePlayer {
     enum Event {
         case workEnds(agent: Int, work: Int)
         case answer(agent: Int, work: Int)
-        case control(Scenario.Control.Deed)
+        case control(Scenario.Control.Action)
         case abandon(Int)
         case arrival(Int)
         case lostAgentLeaves(Int)
@@ -116,7 +116,7 @@ package struct ReferencePlayer {
         if let (agent, work) = first({ endTime(of: $0) }) { return .workEnds(agent: agent, work: work) }
         if let (agent, work) = first(\.answersAt) { return .answer(agent: agent, work: work) }
         if nextControl < scenario.controls.count, scenario.controls[nextControl].at <= now {
-            return .control(scenario.controls[nextControl].deed)
+            return .control(scenario.controls[nextControl].action)
         }
         if let item = items.indices.first(where: { items[$0].gaveUpAt.map { $0 <= now } ?? false }) {
             return .abandon(item)
@@ -201,9 +201,9 @@ package struct ReferencePlayer {
         switch event {
         case .workEnds(let agent, let work): workEnds(agent, work)
         case .answer(let agent, let work): answer(agent, work)
-        case .control(let deed):
+        case .control(let action):
             nextControl += 1
-            carryOut(deed)
+            carryOut(action)
         case .abandon(let item): abandon(item)
         case .arrival(let item): arrive(item)
         case .lostAgentLeaves(let agent):

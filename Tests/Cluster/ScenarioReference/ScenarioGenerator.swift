@@ -297,7 +297,7 @@ package struct ScenarioGenerator {
         var rules = Utilization()
         utilization(&rules)
         let held = some(of: skills, 500).map { HeldSkill(skill: $0, level: UInt8(random.pick(0...50))) }
-        let deed: Scenario.Control.Deed =
+        let action: Scenario.Control.Action =
             switch random.pick(0...8) {
             case 6, 7: .connection(agent, isLost: true)
             case 8: .connection(agent, isLost: false)
@@ -307,27 +307,27 @@ package struct ScenarioGenerator {
             case 1: .presence(agent, nil, onQueue: false)
             default: .presence(agent, .available, onQueue: true)
             }
-        return Scenario.Control(at: time(), deed: deed)
+        return Scenario.Control(at: time(), action: action)
     }
 
     /// What somebody does to an interaction, soon after it came.
     private mutating func control(
         _ agents: [AgentID], _ interaction: Scenario.Interaction, _ queues: [Scenario.Queue]
     ) -> Scenario.Control {
-        let deed: Scenario.Control.Deed
+        let action: Scenario.Control.Action
         if random.chance(250) {
-            deed = .callback(interaction.id)
+            action = .callback(interaction.id)
         } else if random.chance(300) {
-            deed = .act(interaction.id, one(of: Scenario.Act.allCases))
+            action = .act(interaction.id, one(of: Scenario.Act.allCases))
         } else if random.chance(350) {
-            deed = .consult(interaction.id, one(of: agents))
+            action = .consult(interaction.id, one(of: agents))
         } else if random.chance(600) {
             var edit = Scenario.Edit()
             if random.chance(700) { edit.priority = Int32(random.pick(-4...4)) }
             if random.chance(300) { edit.skills = asked() }
             if random.chance(300) { edit.routingAgeOffset = span(-100...200) }
             if random.chance(300) { edit.queue = one(of: queues).id }
-            deed = .edit(interaction.id, edit)
+            action = .edit(interaction.id, edit)
         } else {
             var transfer = Scenario.Transfer(
                 target: random.chance(500) ? .queue(one(of: queues).id) : .agent(one(of: agents)))
@@ -335,14 +335,14 @@ package struct ScenarioGenerator {
             if random.chance(300) { transfer.priority = Int32(random.pick(-4...4)) }
             if random.chance(300) { transfer.skills = asked() }
             if random.chance(500) { transfer.handle = span(1...60) }
-            deed = .transfer(interaction.id, transfer)
+            action = .transfer(interaction.id, transfer)
         }
-        return Scenario.Control(at: interaction.at + span(0...(isChoosy ? 60 : 30)), deed: deed)
+        return Scenario.Control(at: interaction.at + span(0...(isChoosy ? 60 : 30)), action: action)
     }
 
     private mutating func answers(_ scenario: inout Scenario, _ agents: [AgentID]) {
         let called = scenario.controls.compactMap { control -> String? in
-            if case .callback(let id) = control.deed { id } else { nil }
+            if case .callback(let id) = control.action { id } else { nil }
         }
         for interaction in scenario.interactions {
             // Who is declined for ever and waits for ever never ends. Whoever is called back does not give up.
@@ -358,7 +358,7 @@ package struct ScenarioGenerator {
                     // Nor may the agent take another one between its accept and the failure.
                     let rules = scenario.agents.first { $0.id == agent }?.utilization ?? Utilization()
                     let isFixed = !scenario.controls.contains {
-                        if case .utilization(agent, _) = $0.deed { true } else { false }
+                        if case .utilization(agent, _) = $0.action { true } else { false }
                     }
                     let medium = rules[interaction.media]
                     let takesOne = medium.maximum <= 1 && medium.mayBeInterruptedBy == []

@@ -72,7 +72,7 @@ import Testing
         var found = Replay.play(scenario).byAgents(queues, callbacks)
         // Nobody promises whether somebody counts who is gone for a moment, or how long one waits that leaves at once.
         let isAnyoneLost = scenario.controls.contains {
-            if case .connection(_, isLost: true) = $0.deed { true } else { false }
+            if case .connection(_, isLost: true) = $0.action { true } else { false }
         }
         if isAnyoneLost || found.statistics.flowOuts > 0 { (found.estimates, expected.estimates) = ([:], [:]) }
         // Sums in another order differ in the last digits. The reference gives infinity where the engine approximates.
@@ -90,7 +90,7 @@ import Testing
     /// Those that are callbacks from the beginning or become some.
     private static func callbacks(of scenario: Scenario) -> Set<String> {
         let turned = scenario.controls.compactMap { control -> String? in
-            if case .callback(let name) = control.deed { name } else { nil }
+            if case .callback(let name) = control.action { name } else { nil }
         }
         return Set(scenario.interactions.filter { $0.media == .callback }.map(\.id) + turned)
     }

@@ -114,10 +114,11 @@ import Testing
         }
     }
 
-    private static func deeds(_ name: String, _ isOne: @escaping @Sendable (Scenario.Control.Deed) -> Bool) -> Rule {
+    private static func actions(_ name: String, _ isOne: @escaping @Sendable (Scenario.Control.Action) -> Bool) -> Rule
+    {
         Rule(name: name) { scenario in
             let before = scenario.controls.count
-            scenario.controls.removeAll { isOne($0.deed) }
+            scenario.controls.removeAll { isOne($0.action) }
             return scenario.controls.count != before
         }
     }
@@ -181,12 +182,12 @@ import Testing
             defer { scenario.answers.connectFailed = [:] }
             return !scenario.answers.connectFailed.isEmpty
         },
-        deeds("presence") { if case .presence = $0 { true } else { false } },
-        deeds("connection lost") { if case .connection = $0 { true } else { false } },
-        deeds("edit") { if case .edit = $0 { true } else { false } },
-        deeds("transfer") { if case .transfer = $0 { true } else { false } },
-        deeds("consult") { if case .consult = $0 { true } else { false } },
-        deeds("hold, park and end") { if case .act = $0 { true } else { false } },
-        deeds("callback") { if case .callback = $0 { true } else { false } },
+        actions("presence") { if case .presence = $0 { true } else { false } },
+        actions("connection lost") { if case .connection = $0 { true } else { false } },
+        actions("edit") { if case .edit = $0 { true } else { false } },
+        actions("transfer") { if case .transfer = $0 { true } else { false } },
+        actions("consult") { if case .consult = $0 { true } else { false } },
+        actions("hold, park and end") { if case .act = $0 { true } else { false } },
+        actions("callback") { if case .callback = $0 { true } else { false } },
     ]
 }

@@ -50,14 +50,14 @@ extension Scenario {
     private mutating func forget(interactions run: Range<Int>) {
         let gone = Set(interactions[run].map(\.id))
         interactions.removeSubrange(run)
-        controls.removeAll { $0.deed.interaction.map(gone.contains) ?? false }
+        controls.removeAll { $0.action.interaction.map(gone.contains) ?? false }
     }
 
     private mutating func forget(agents run: Range<Int>) {
         let gone = Set(agents[run].map(\.id))
         agents.removeSubrange(run)
         for queue in queues.indices { queues[queue].members.removeAll { gone.contains($0.agent) } }
-        controls.removeAll { $0.deed.agent.map(gone.contains) ?? false }
+        controls.removeAll { $0.action.agent.map(gone.contains) ?? false }
         for group in groups.keys { groups[group]?.removeAll(where: gone.contains) }
         for index in interactions.indices { interactions[index].forget(gone) }
     }
@@ -82,7 +82,7 @@ extension Scenario {
             + interactions.map {
                 "\($0.id) at \($0.at.microseconds): " + line($0, Interaction($0.id, at: $0.at, queue: QueueID("")))
             }
-            + controls.map { "at \($0.at.microseconds): \($0.deed)" }
+            + controls.map { "at \($0.at.microseconds): \($0.action)" }
             + answers("delay", self.answers.delay.map { ($0, "\($1.seconds)") })
             + answers("unanswered", self.answers.unanswered.map { ($0, "\($1)") })
             + answers("declined", self.answers.declined.map { ($0, "\($1)") })
@@ -102,7 +102,7 @@ extension Scenario.Interaction {
     }
 }
 
-extension Scenario.Control.Deed {
+extension Scenario.Control.Action {
     fileprivate var interaction: String? {
         switch self {
         case .edit(let id, _), .transfer(let id, _), .consult(let id, _), .act(let id, _), .callback(let id): id

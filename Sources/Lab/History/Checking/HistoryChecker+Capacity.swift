@@ -28,21 +28,21 @@ extension HistoryChecker {
     private func overloads(
         of agent: String, _ holdings: [Holding], _ limits: [String: HistoryRecord.Limit]
     ) -> [HistoryViolation] {
-        var inHand: [Holding] = []
+        var assigned: [Holding] = []
         for holding in holdings {
-            inHand.removeAll { $0.span.upperBound <= holding.span.lowerBound }
+            assigned.removeAll { $0.span.upperBound <= holding.span.lowerBound }
             guard let limit = limits[holding.mediaType] else {
                 let text = "\(agent) got \(holding.mediaType), for which the history shows no limit"
                 return [HistoryViolation(.unusable, text, shownBy: holding.evidence)]
             }
-            if let other = inHand.first(where: { !Self.mayMeet($0.mediaType, holding.mediaType, limits) }) {
+            if let other = assigned.first(where: { !Self.mayMeet($0.mediaType, holding.mediaType, limits) }) {
                 let text =
                     "\(agent) had \(other.mediaType) \(other.conversation) and \(holding.mediaType) "
                     + "\(holding.conversation) at once, and neither may interrupt the other"
                 return [HistoryViolation(.overCapacity, text, shownBy: other.evidence + holding.evidence)]
             }
-            inHand.append(holding)
-            let same = inHand.filter { $0.mediaType == holding.mediaType }
+            assigned.append(holding)
+            let same = assigned.filter { $0.mediaType == holding.mediaType }
             if same.count > limit.maximum {
                 let text = "\(agent) had \(same.count) of \(holding.mediaType) at once, and may have \(limit.maximum)"
                 return [HistoryViolation(.overCapacity, text, shownBy: same.flatMap(\.evidence))]

@@ -34,33 +34,33 @@ extension HistoryChecker {
     /// Reads of receipts that were answered.
     var explanations: [Line] { history.lines.filter { $0.record.operation == .explain && $0.record.outcome == .ok } }
 
-    private static func flaw(of told: HistoryReceipt) -> String? {
-        if let place = told.position, place < 1 || place > told.waiting ?? 0 {
-            return "puts it at place \(place) of \(told.waiting ?? 0)"
+    private static func flaw(of recorded: HistoryReceipt) -> String? {
+        if let place = recorded.position, place < 1 || place > recorded.waiting ?? 0 {
+            return "puts it at place \(place) of \(recorded.waiting ?? 0)"
         }
-        if let rank = told.rank, let next = told.nextRank, next > rank { return "puts a higher rank behind it" }
-        guard let chosen = told.candidates.first else {
-            return ["assignment", "taken", "forced"].contains(told.soughtFor) ? nil : "names no candidate"
+        if let rank = recorded.rank, let next = recorded.nextRank, next > rank { return "puts a higher rank behind it" }
+        guard let chosen = recorded.candidates.first else {
+            return ["assignment", "taken", "forced"].contains(recorded.soughtFor) ? nil : "names no candidate"
         }
-        if chosen.agent != told.agent { return "names \(chosen.agent) as chosen" }
-        guard let receipt = Receipt(told) else { return "cannot be read" }
-        return receipt.passesSomebody ? "chooses \(told.agent) before somebody better" : nil
+        if chosen.agent != recorded.agent { return "names \(chosen.agent) as chosen" }
+        guard let receipt = Receipt(recorded) else { return "cannot be read" }
+        return receipt.passesSomebody ? "chooses \(recorded.agent) before somebody better" : nil
     }
 }
 
 extension Receipt {
     /// What the engine's own rule needs of it; nil where it says something that no engine does.
-    fileprivate init?(_ told: HistoryReceipt) {
-        guard let evaluation = Evaluation(rawValue: told.evaluation), let chosen = told.candidates.first else {
+    fileprivate init?(_ recorded: HistoryReceipt) {
+        guard let evaluation = Evaluation(rawValue: recorded.evaluation), let chosen = recorded.candidates.first else {
             return nil
         }
         var settings = QueueSettings()
         settings.routing.evaluation = evaluation
         // The API tells milliseconds: of candidates that are alike to it the engine may have known more.
-        let candidates = told.candidates.filter { $0 == chosen || !$0.isAlike(chosen) }
+        let candidates = recorded.candidates.filter { $0 == chosen || !$0.isAlike(chosen) }
         self.init(
             .interaction, settings: settings, priority: 0, waitingSince: .zero, key: 0,
-            stage: told.stage == "preferred" ? .preferred : .own,
+            stage: recorded.stage == "preferred" ? .preferred : .own,
             candidates: candidates.map { candidate in
                 // Only the order counts, which these texts have.
                 let earlier = candidates.count { $0.idleSince < candidate.idleSince }

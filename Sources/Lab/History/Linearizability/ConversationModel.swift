@@ -24,7 +24,7 @@ public struct ConversationModel: SequentialModel {
     public struct State: Hashable, Sendable {
         public var phase: Phase
         /// The first end that was asked for and has not come yet: the reason if nobody is connected then.
-        public var wish: String?
+        public var requestedEnd: String?
         /// Offers that were declined, ascending.
         public var declined: [String] = []
         /// Agents that had it and do not have it any more, ascending.
@@ -106,7 +106,7 @@ public struct ConversationModel: SequentialModel {
 
     /// The owner's repeated accept is answered 200 for as long as it is the owner.
     private func lateAccept(_ state: State, _ agent: String, _ offer: String?) -> [State] {
-        if state.phase == .connected(agent: agent, offer: offer), state.wish == nil { return [] }
+        if state.phase == .connected(agent: agent, offer: offer), state.requestedEnd == nil { return [] }
         return [state]
     }
 
@@ -129,9 +129,9 @@ public struct ConversationModel: SequentialModel {
         case .connected(let owner, _):
             if let agent, agent != owner { return [] }
         }
-        guard state.wish == nil else { return [state] }
+        guard state.requestedEnd == nil else { return [state] }
         var next = state
-        next.wish = kind == .abandon ? Self.abandoned : Self.cancelled
+        next.requestedEnd = kind == .abandon ? Self.abandoned : Self.cancelled
         return [next]
     }
 
@@ -146,10 +146,10 @@ public struct ConversationModel: SequentialModel {
         case .absent: return []
         case .ended: return [state]
         case .open:
-            let ending = state.wish.map(Ending.reason) ?? .byCentre(wasConnected: false)
+            let ending = state.requestedEnd.map(Ending.reason) ?? .byCentre(wasConnected: false)
             return [with(state, .ended(ending))]
         case .connected(let agent, _):
-            let ending: Ending = state.wish == nil ? .byCentre(wasConnected: true) : .reason(Self.completed)
+            let ending: Ending = state.requestedEnd == nil ? .byCentre(wasConnected: true) : .reason(Self.completed)
             return [with(leaving(state, agent), .ended(ending))]
         }
     }
@@ -162,7 +162,7 @@ public struct ConversationModel: SequentialModel {
 
     private func wrapUp(_ state: State, _ agent: String) -> [State] {
         if state.former.contains(agent) { return [state] }
-        guard case .connected(agent, _) = state.phase, state.wish != nil else { return [] }
+        guard case .connected(agent, _) = state.phase, state.requestedEnd != nil else { return [] }
         return endings(state)
     }
 
@@ -185,7 +185,7 @@ public struct ConversationModel: SequentialModel {
         case .open: return Self.ownedNames.contains(name) ? [] : [state]
         case .connected(let agent, _):
             // On its way out a conversation is out of its line before it knows, and may not know yet who had it.
-            if Self.openNames.contains(name) { return state.wish == nil ? [] : [state] }
+            if Self.openNames.contains(name) { return state.requestedEnd == nil ? [] : [state] }
             return owner == nil || owner == agent ? [state] : []
         }
     }

@@ -63,7 +63,7 @@ struct ConversationOperations {
         if first.record.operation == .read { return addRead(first) }
         guard let input = Self.input(first.record) else { return }
         for line in tries where line.record.outcome == .refused {
-            guard [409, 410].contains(line.record.status), Self.saysSomething(input) else { continue }
+            guard [409, 410].contains(line.record.status), Self.revealsState(input) else { continue }
             append(input, .refused, from: line.record.invoked, to: line.record.completed, [line])
         }
         let effective = tries.filter { $0.record.outcome != .refused }
@@ -106,7 +106,7 @@ struct ConversationOperations {
     }
 
     /// Whether 409 or 410 tells what state the conversation was in.
-    private static func saysSomething(_ input: ConversationModel.Input) -> Bool {
+    private static func revealsState(_ input: ConversationModel.Input) -> Bool {
         switch input {
         case .accept, .release: true
         case .create, .read, .decline, .wrapUp, .loss: false

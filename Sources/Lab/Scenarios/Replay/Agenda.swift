@@ -3,7 +3,7 @@ internal import Routing
 
 /// What people will do, in the order of one instant (routing-semantics 1).
 struct Agenda: Sendable {
-    enum Deed: Sendable {
+    enum Action: Sendable {
         /// The handling of an interaction is over.
         case end(String, AgentID)
         /// The code after the contact is given.
@@ -41,25 +41,25 @@ struct Agenda: Sendable {
         }
     }
 
-    private var deeds = TreeMap<Moment, Deed>()
+    private var actions = TreeMap<Moment, Action>()
     private var number: UInt64 = 0
 
-    var next: Moment? { deeds.first?.key }
+    var next: Moment? { actions.first?.key }
 
     /// - Parameter place: the order among deeds of one kind and instant.
-    @discardableResult mutating func add(_ deed: Deed, at time: Instant, place: Int = 0) -> Moment {
+    @discardableResult mutating func add(_ action: Action, at time: Instant, place: Int = 0) -> Moment {
         number += 1
-        let moment = Moment(at: time, turn: deed.turn, place: place, number: number)
-        deeds.set(moment, deed)
+        let moment = Moment(at: time, turn: action.turn, place: place, number: number)
+        actions.set(moment, action)
         return moment
     }
 
     mutating func cancel(_ moment: Moment?) {
-        if let moment { deeds.remove(moment) }
+        if let moment { actions.remove(moment) }
     }
 
-    mutating func removeFirst(at now: Instant) -> Deed? {
-        guard let first = deeds.first, first.key.at <= now else { return nil }
-        return deeds.remove(first.key)
+    mutating func removeFirst(at now: Instant) -> Action? {
+        guard let first = actions.first, first.key.at <= now else { return nil }
+        return actions.remove(first.key)
     }
 }

@@ -19,7 +19,9 @@ struct EntityKeys {
         guard !keys.isEmpty else { return original }
         var scenario = original
         for (index, item) in original.interactions.enumerated() { scenario.interactions[index].id = key(item.id) }
-        for (index, control) in original.controls.enumerated() { scenario.controls[index].deed = keyed(control.deed) }
+        for (index, control) in original.controls.enumerated() {
+            scenario.controls[index].action = keyed(control.action)
+        }
         scenario.answers.delay = keyed(original.answers.delay)
         scenario.answers.unanswered = keyed(original.answers.unanswered)
         scenario.answers.declined = keyed(original.answers.declined)
@@ -51,14 +53,14 @@ struct EntityKeys {
         values.reduce(into: [:]) { $0[Scenario.Answers.Pair($1.key.agent, key($1.key.interaction))] = $1.value }
     }
 
-    private func keyed(_ deed: Scenario.Control.Deed) -> Scenario.Control.Deed {
-        switch deed {
+    private func keyed(_ action: Scenario.Control.Action) -> Scenario.Control.Action {
+        switch action {
         case .edit(let id, let edit): .edit(key(id), edit)
         case .transfer(let id, let transfer): .transfer(key(id), transfer)
         case .consult(let id, let agent): .consult(key(id), agent)
         case .act(let id, let act): .act(key(id), act)
         case .callback(let id): .callback(key(id))
-        case .presence, .connection, .utilization, .agentSkills: deed
+        case .presence, .connection, .utilization, .agentSkills: action
         }
     }
 }

@@ -133,10 +133,10 @@ extension Replay {
 
     private mutating func tell(_ state: AgentState) {
         let status = ScenarioResult.Status(state)
-        guard isTelling else { return }
+        guard isReporting else { return }
         figures.changed(state.id, to: status, isBusy: state.isBusy, at: now)
-        guard told[state.id] != status else { return }
-        told[state.id] = status
+        guard reportedStatuses[state.id] != status else { return }
+        reportedStatuses[state.id] = status
         result.agentStatus.append(.init(clock, state.id, status))
     }
 

@@ -33,8 +33,8 @@ extension Replay {
         arrivals = plans.indices.sorted { (plans[$0].at, $0) > (plans[$1].at, $1) }
         scheduleNextArrival()
         for (place, control) in scenario.controls.enumerated() { agenda.add(.control(place), at: time(control.at)) }
-        told = Dictionary(uniqueKeysWithValues: scenario.agents.map { ($0.id, status($0.id)) })
-        isTelling = true
+        reportedStatuses = Dictionary(uniqueKeysWithValues: scenario.agents.map { ($0.id, status($0.id)) })
+        isReporting = true
         for agent in scenario.agents {
             guard let state = self.agent(agent.id) else { continue }
             figures.changed(agent.id, to: .init(state), isBusy: state.isBusy, at: now)
@@ -96,10 +96,10 @@ extension Replay {
     /// The scenario's time.
     var clock: Instant { Instant.zero + (now - Self.origin) }
 
-    // MARK: deeds
+    // MARK: actions
 
-    mutating func carryOut(_ deed: Agenda.Deed) {
-        switch deed {
+    mutating func carryOut(_ action: Agenda.Action) {
+        switch action {
         case .arrival(let place): arrive(place)
         case .abandon(let id): _ = give(id, .abandon)
         case .answer(let work, let agent): answer(work, agent)
@@ -113,7 +113,7 @@ extension Replay {
         case .dialled(let id, let agent, let outcome):
             courses[id]?.dial = nil
             _ = give(id, .dialled(outcome, callbackRules(id), by: agent))
-        case .control(let place): carryOut(scenario.controls[place].deed)
+        case .control(let place): carryOut(scenario.controls[place].action)
         }
     }
 
@@ -159,8 +159,8 @@ extension Replay {
         }
     }
 
-    private mutating func carryOut(_ deed: Scenario.Control.Deed) {
-        switch deed {
+    private mutating func carryOut(_ action: Scenario.Control.Action) {
+        switch action {
         case .presence(let id, let presence, let onQueue):
             guard let agent = agent(id) else { return }
             let presence = presence ?? agent.presence

@@ -20,8 +20,8 @@ public struct Replay {
     /// What has to be known of an interaction beside its entities.
     var courses: [String: Course] = [:]
     /// What was last told of each agent's status.
-    var told: [AgentID: ScenarioResult.Status] = [:]
-    var isTelling = false
+    var reportedStatuses: [AgentID: ScenarioResult.Status] = [:]
+    var isReporting = false
     /// The agent of each open ticket's latest offer.
     var offeredTo: [Ticket: AgentID] = [:]
     /// The interactions that have yet to arrive, the next one last. Only that one is in the agenda.
@@ -33,7 +33,7 @@ public struct Replay {
     private(set) var agents: [AgentID: Cell<AgentState>] = [:]
     private var conversations: [String: Cell<ConversationState>] = [:]
     private var items: [String: Cell<WorkItemState>] = [:]
-    private var words = Words()
+    private var undelivered = MessageQueue()
     private let nodes: Int
     private var timers = TimerTable<EntityID>()
     /// Separate, because these fire last in an instant, and thousands can be due at once.
@@ -53,12 +53,12 @@ public struct Replay {
         let keys = EntityKeys(scenario)
         var replay = Replay(keys.applied(to: scenario), nodes: nodes)
         replay.begin()
-        var (told, end) = (0, replay.now)
+        var (lastCount, end) = (0, replay.now)
         while replay.step() {
             if replay.now >= counts.nextCollection { counts.collect(from: replay) }
             let count = replay.result.momentCount
-            guard count != told else { continue }
-            (told, end) = (count, replay.now)
+            guard count != lastCount else { continue }
+            (lastCount, end) = (count, replay.now)
             replay.figures.settle()
         }
         counts.collect(from: replay)
@@ -84,8 +84,8 @@ public struct Replay {
         // The agent's own clock ends work; that of a queue comes after everything else of an instant.
         if let agent = dueTimer(of: .agent) {
             give(.agent(AgentID(agent.key), .due))
-        } else if let deed = agenda.removeFirst(at: now) {
-            carryOut(deed)
+        } else if let action = agenda.removeFirst(at: now) {
+            carryOut(action)
         } else if let queue = dueTimer(of: .queue) {
             give(.queue(QueueID(queue.key), .due))
         } else if let item = itemTimers.due(at: now, limit: 1).first {
@@ -118,7 +118,7 @@ public struct Replay {
     /// Delivers all that is said, and closes the windows in which bids are collected, until nothing more follows.
     mutating func settle() {
         while true {
-            while let batch = words.next() { for word in batch { give(word) } }
+            while let batch = undelivered.next() { for message in batch { give(message) } }
             guard let agent = dueTimer(of: .agent) else { return }
             give(.agent(AgentID(agent.key), .due))
         }
@@ -127,7 +127,7 @@ public struct Replay {
     // MARK: entities
 
     /// A command, on its way to an entity; behind a reference, since it is large and passed on often.
-    indirect enum Word: Sendable {
+    indirect enum Message: Sendable {
         case queue(QueueID, QueueCommand)
         case agent(AgentID, AgentCommand)
         case conversation(ConversationID, ConversationCommand)
@@ -139,30 +139,30 @@ public struct Replay {
     }
 
     /// What is said and not heard yet, in order.
-    private struct Words: Sendable {
-        private var within: [Word] = []
-        private var between: [Word] = []
+    private struct MessageQueue: Sendable {
+        private var within: [Message] = []
+        private var between: [Message] = []
         /// What queues offer, and what they say to the same agent behind it. Queues that learn the same at once offer in no order;
         /// so all of it is heard last, and the highest rank first.
-        private var offers: [(speaker: EntityID, word: Word)] = []
+        private var offers: [(sender: EntityID, message: Message)] = []
         /// The customers of a lost agent go on one after the other.
-        private var losses: [Word] = []
+        private var losses: [Message] = []
 
-        mutating func say(_ word: Word, by speaker: EntityID, isWithin: Bool) {
-            if case .conversation(_, .agentLost) = word { return losses.append(word) }
-            let isBehind = offers.contains { $0.speaker == speaker && $0.word.agent == word.agent }
-            if word.isOffer || isBehind {
-                offers.append((speaker, word))
+        mutating func send(_ message: Message, by sender: EntityID, isWithin: Bool) {
+            if case .conversation(_, .agentLost) = message { return losses.append(message) }
+            let isBehind = offers.contains { $0.sender == sender && $0.message.agent == message.agent }
+            if message.isOffer || isBehind {
+                offers.append((sender, message))
             } else if isWithin {
-                within.append(word)
+                within.append(message)
             } else {
-                between.append(word)
+                between.append(message)
             }
         }
 
         /// All that is heard next; nil once there is nothing.
-        mutating func next() -> [Word]? {
-            var batch: [Word] = []
+        mutating func next() -> [Message]? {
+            var batch: [Message] = []
             if within.isEmpty { swap(&batch, &between) } else { swap(&batch, &within) }
             if !batch.isEmpty { return batch }
             let next = nextOffer() ?? (losses.isEmpty ? nil : losses.removeFirst())
@@ -170,16 +170,16 @@ public struct Replay {
         }
 
         /// Of what each queue says first, what is no offer, or that of the highest rank.
-        private mutating func nextOffer() -> Word? {
-            guard offers.count > 1 else { return offers.popLast()?.word }
-            var speakers: Set<EntityID> = []
-            let heads = offers.indices.filter { speakers.insert(offers[$0].speaker).inserted }
+        private mutating func nextOffer() -> Message? {
+            guard offers.count > 1 else { return offers.popLast()?.message }
+            var senders: Set<EntityID> = []
+            let heads = offers.indices.filter { senders.insert(offers[$0].sender).inserted }
             let next = heads.min { left, right in
-                guard let right = offers[right].word.offer else { return false }
-                guard let left = offers[left].word.offer else { return true }
+                guard let right = offers[right].message.offer else { return false }
+                guard let left = offers[left].message.offer else { return true }
                 return (left.rank, left.ticket) < (right.rank, right.ticket)
             }
-            return next.map { offers.remove(at: $0).word }
+            return next.map { offers.remove(at: $0).message }
         }
     }
 
@@ -209,8 +209,8 @@ public struct Replay {
     func queue(_ id: QueueID) -> QueueState? { queues[id]?.state }
     func conversation(_ id: String) -> ConversationState? { conversations[id]?.state ?? items[id]?.state.conversation }
 
-    private mutating func give(_ word: Word) {
-        switch word {
+    private mutating func give(_ message: Message) {
+        switch message {
         case .queue(let id, let command): _ = give(id, command)
         case .agent(let id, let command): _ = give(id, command)
         case .conversation(let id, let command): _ = give(id.key, command)
@@ -292,8 +292,8 @@ public struct Replay {
     private mutating func send(_ messages: [Outgoing], from sender: EntityID, after context: DecisionContext) {
         random = context.random
         for outgoing in messages {
-            guard let word = Word(outgoing) else { continue }
-            words.say(word, by: sender, isWithin: node(of: outgoing.target) == node(of: sender))
+            guard let message = Message(outgoing) else { continue }
+            undelivered.send(message, by: sender, isWithin: node(of: outgoing.target) == node(of: sender))
         }
     }
 
@@ -329,7 +329,7 @@ extension Entity {
     @inline(never) fileprivate mutating func nextDueInPlace(soft: inout Soft) -> Instant? { nextDue(soft: soft) }
 }
 
-extension Replay.Word {
+extension Replay.Message {
     /// Read from its bytes, as a shard would.
     fileprivate init?(_ outgoing: Outgoing) {
         switch outgoing.target.kind {

@@ -173,10 +173,10 @@ final class CustomerSource: @unchecked Sendable {
         calls.call(AuditCommand.note(entry), on: AuditState.id(of: customer), key: name) { [self] reply in
             if reply != nil { notes[customer, default: []].insert(name) }
         }
-        let deed = Intervention(
+        let intervention = Intervention(
             entry, with: AgentID("a0").entity, division: "", reason: name, before: .init(state: "onQueue"),
             asked: .init(state: "away"))
-        calls.call(AuditCommand.intervene(deed), on: AuditState.supervision, key: key()) { _ in }
+        calls.call(AuditCommand.intervene(intervention), on: AuditState.supervision, key: key()) { _ in }
     }
 
     private func key() -> String {
@@ -217,9 +217,9 @@ final class CustomerSource: @unchecked Sendable {
                     return "\(visit) is there \(names.count { $0 == visit }) times"
                 }
                 for kind in [JourneyEvent.Kind.customerStartEvent, .customerEndEvent] {
-                    let told = events.filter { $0.type == kind.rawValue }.compactMap(\.conversation)
-                    if let one = ended.first(where: { one in told.count { $0 == one.id } != one.interactions }) {
-                        return "the \(kind) of \(one.id) is there \(told.count { $0 == one.id }) times"
+                    let recorded = events.filter { $0.type == kind.rawValue }.compactMap(\.conversation)
+                    if let one = ended.first(where: { one in recorded.count { $0 == one.id } != one.interactions }) {
+                        return "the \(kind) of \(one.id) is there \(recorded.count { $0 == one.id }) times"
                     }
                 }
                 return ended.lazy.compactMap { Self.unpairedWait(of: $0.id, in: events) }.first

@@ -173,7 +173,7 @@ final class RegisterClients: @unchecked Sendable {
     func firstViolation() -> String? {
         let model = VersionedRegister()
         for (register, all) in operations.enumerated() {
-            let made = Self.told(all)
+            let made = Self.withKnownOutcomes(all)
             let last: Int
             switch Linearizability.check(model, operations: made) {
             case .linearizable: continue
@@ -191,7 +191,7 @@ final class RegisterClients: @unchecked Sendable {
 
     /// The operations, and of those without an answer what reads tell of them: a value that was read was written with the
     /// version that was read, before the read was answered.
-    private static func told(_ all: [Operation]) -> [Operation] {
+    private static func withKnownOutcomes(_ all: [Operation]) -> [Operation] {
         var seen: [Int: (version: Int?, by: Int64)] = [:]
         for operation in all {
             guard case .value(let value, let version) = operation.output, let completed = operation.completed else {

@@ -181,17 +181,17 @@ final class SimulatedCentre: @unchecked Sendable {
         }
     }
 
-    /// Runs until everything is over, or for `patience` behind the last rest of a conversation: one that five offers did not
+    /// Runs until everything is over, or for `timeout` behind the last rest of a conversation: one that five offers did not
     /// place is kept from everybody until a time that its queue has written down (routing-semantics 5), and no longer.
     ///
     /// An offer that a desktop has ignored by now is waited for as well: after a wipe a queue lets it ring for the usual minutes.
-    func runToEnd(within patience: TimeSpan, unless isStopped: () -> Bool) {
+    func runToEnd(within timeout: TimeSpan, unless isStopped: () -> Bool) {
         let begin = world.now
-        var end = begin + patience
+        var end = begin + timeout
         while !isStopped(), !isOver, world.now < end {
             world.run(until: min(end, world.now + Self.lookAtRests)) { isStopped() || isOver }
             let look = cluster.inspect()
-            for case let time? in [look.latestRest, look.latestAlert(before: begin)] { end = max(end, time + patience) }
+            for case let time? in [look.latestRest, look.latestAlert(before: begin)] { end = max(end, time + timeout) }
         }
     }
 

@@ -19,9 +19,9 @@ final class ArchiveChecker: @unchecked Sendable {
     private init(_ cluster: SimulatedCluster) { self.cluster = cluster }
 
     /// Until each replica has all of it, or the time is over.
-    static func firstViolation(in cluster: SimulatedCluster, by judges: [Judge], within patience: TimeSpan) -> String? {
+    static func firstViolation(in cluster: SimulatedCluster, by judges: [Judge], within timeout: TimeSpan) -> String? {
         let world = cluster.world
-        let end = world.now + patience
+        let end = world.now + timeout
         while true {
             let checker = ArchiveChecker(cluster)
             for judge in judges { checker.ask(judge) }

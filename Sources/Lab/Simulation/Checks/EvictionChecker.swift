@@ -10,9 +10,9 @@ final class EvictionChecker: @unchecked Sendable {
     private var finding: String?
 
     /// Repeats the check until it passes, since replicas may still be catching up or repairing files.
-    static func firstViolation(in cluster: SimulatedCluster, within patience: TimeSpan) -> String? {
+    static func firstViolation(in cluster: SimulatedCluster, within timeout: TimeSpan) -> String? {
         let world = cluster.world
-        let end = world.now + patience
+        let end = world.now + timeout
         while true {
             let checker = EvictionChecker()
             for shard in cluster.map.shards {

@@ -36,15 +36,15 @@ final class FeedConsumer: @unchecked Sendable {
     }
 
     /// Reads the rest of the feed after the faults, then all of it again as a new consumer would.
-    func firstViolation(within patience: TimeSpan) -> String? {
+    func firstViolation(within limit: TimeSpan) -> String? {
         guard cluster.alive.contains(where: { $0.format >= .v24 }) else { return nil }
-        if let found = catchUp(within: patience) { return found }
+        if let found = catchUp(within: limit) { return found }
         (position, received, readingSince) = (nil, [:], nil)
-        return catchUp(within: patience)
+        return catchUp(within: limit)
     }
 
-    private func catchUp(within patience: TimeSpan) -> String? {
-        let end = world.now + patience
+    private func catchUp(within limit: TimeSpan) -> String? {
+        let end = world.now + limit
         while true {
             read(limit: 1_000)
             world.run(until: world.now + Self.timeout) { readingSince == nil }

@@ -9,7 +9,7 @@ public struct SimulationRun {
         /// Virtual time with faults.
         public var faults = TimeSpan.seconds(90)
         /// Virtual time for everything to end once faults stop and nothing that was refused too often rests.
-        public var patience = TimeSpan.seconds(240)
+        public var timeout = TimeSpan.seconds(240)
         public var isFaultFree = false
         /// Full, failing and decaying disks in this run whatever the seed draws; otherwise every other seed has them.
         public var alwaysDiskFaults = false
@@ -198,7 +198,7 @@ public struct SimulationRun {
         for id in cluster.nodeIDs { cluster.start(id) }
         if cluster.wipes > 0 { centre.configure() }
         centre.calmDown()
-        let work = { centre.runToEnd(within: settings.patience) { state.violation != nil } }
+        let work = { centre.runToEnd(within: settings.timeout) { state.violation != nil } }
         if settings.isFaultFree || centre.isOver { work() } else { nemesis.withQuorumAlone(work) }
         finishUseCases(state)
         guard state.violation == nil else { return }
@@ -206,14 +206,14 @@ public struct SimulationRun {
             var open = (centre.customers.filter { !$0.isOver }.map(\.id) + centre.desktops.flatMap(\.added)).sorted()
             open += centre.workItems.filter { !$0.isOver }.map(\.id)
             state.report(
-                toldWrongly ?? "promise 1: not ended though faults are over: \(open.prefix(5)) of \(open.count)")
+                registerViolation ?? "promise 1: not ended though faults are over: \(open.prefix(5)) of \(open.count)")
             cluster.noteLeaderless()
             cluster.noteUnsettled()
             for line in cluster.inspect().summary(of: Array(open.prefix(5))) { world.note(line) }
             return
         }
         // Moves that were under way come to their end, too.
-        let end = world.now + settings.patience
+        let end = world.now + settings.timeout
         // What somebody asked for in the last moment may begin only now.
         repeat {
             // Looked at now and then: it is a look at everything.
@@ -226,19 +226,19 @@ public struct SimulationRun {
         guard state.violation == nil else { return }
         state.report(
             foundWhileDeciding ?? cluster.differingReplicas() ?? cluster.wrongMembership() ?? cluster.misplaced()
-                ?? cluster.outdatedFormat() ?? toldWrongly)
+                ?? cluster.outdatedFormat() ?? registerViolation)
         state.report(WorkItemChecker(centre: centre).firstViolationInLogs())
         if state.violation == nil { checkWhatIsLeft(state) }
         if state.violation == nil {
-            state.report(EvictionChecker.firstViolation(in: cluster, within: settings.patience))
+            state.report(EvictionChecker.firstViolation(in: cluster, within: settings.timeout))
         }
         if state.violation == nil {
-            state.report(feedConsumer?.firstViolation(within: settings.patience) ?? foundWhileDeciding)
+            state.report(feedConsumer?.firstViolation(within: settings.timeout) ?? foundWhileDeciding)
         }
     }
 
     private func finishUseCases(_ state: Progress) {
-        world.run(until: world.now + settings.faults + settings.patience) {
+        world.run(until: world.now + settings.faults + settings.timeout) {
             state.violation != nil || useCases.unfinished.isEmpty
         }
         state.report(useCases.unfinished.min().map { "use case \($0): not finished although faults are over" })
@@ -262,7 +262,7 @@ public struct SimulationRun {
             state.report(
                 left.differingFigures ?? unbalanced ?? left.underWay
                     ?? ArchiveChecker.firstViolation(
-                        in: cluster, by: judges + useCases.judges, within: settings.patience))
+                        in: cluster, by: judges + useCases.judges, within: settings.timeout))
         }
         for agent in left.agents where !agent.slots.isEmpty {
             state.report("I4: \(agent.id) holds at the end \(agent.slots.map { "\($0.ticket) \($0.state)" })")
@@ -291,7 +291,7 @@ public struct SimulationRun {
     }
 
     /// What a client was told and must not have been. A log that began anew keeps no promise about the old one.
-    private var toldWrongly: String? { cluster.wipes > 0 ? nil : registers.firstViolation() }
+    private var registerViolation: String? { cluster.wipes > 0 ? nil : registers.firstViolation() }
 
     private func check(_ state: Progress) {
         world.after(world.span(4_000...160_000)) { [self] in

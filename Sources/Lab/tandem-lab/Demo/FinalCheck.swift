@@ -20,14 +20,14 @@ struct FinalCheck: Sendable {
 
     private func readAll(_ names: [String]) async {
         await withTaskGroup(of: Void.self) { group in
-            var underWay = 0
+            var inFlight = 0
             for name in names {
-                if underWay == DemoLimits.finalReads {
+                if inFlight == DemoLimits.finalReads {
                     await group.next()
-                    underWay -= 1
+                    inFlight -= 1
                 }
                 group.addTask { await read(name) }
-                underWay += 1
+                inFlight += 1
             }
         }
     }

@@ -12,18 +12,19 @@ struct AgentSession: Sendable {
     private let services: APIServices
 
     /// Nil where the reader is no agent that follows itself.
-    init?(_ sight: EventSight, _ services: APIServices) {
-        guard let agent = sight.principal.agent, sight.topics.contains(EventTopic(kind: .agent, key: agent.key)) else {
+    init?(_ filter: EventFilter, _ services: APIServices) {
+        guard let agent = filter.principal.agent, filter.topics.contains(EventTopic(kind: .agent, key: agent.key))
+        else {
             return nil
         }
         self.agent = agent
-        principal = sight.principal
+        principal = filter.principal
         self.services = services
         number = .random(in: .min..<AgentCommand.allSessions)
     }
 
     /// Said when it opens and with each heartbeat: what is lost of it, the next one says again.
-    func say() {
+    func renew() {
         Task { try? await register() }
     }
 

@@ -7,9 +7,9 @@ import Primitives
 /// every wait has a limit, and whoever waited reads the entity.
 struct EntityWatch: Sendable {
     /// How long an answer waits for a change that is on its way; of the order of a change of leaders.
-    private static let patience = Duration.milliseconds(1_800)
+    private static let timeout = Duration.milliseconds(1_800)
     /// When a change is looked for without word of it.
-    private static let firstLook = Duration.milliseconds(50)
+    private static let firstPollDelay = Duration.milliseconds(50)
 
     private let signal: EventSignal
 
@@ -20,12 +20,12 @@ struct EntityWatch: Sendable {
     }
 
     /// Waits for the next word, or a while that doubles each time.
-    /// - Returns: false, at once, when what began at `began` has taken ``patience``.
+    /// - Returns: false, at once, when what began at `began` has taken ``timeout``.
     /// - Throws: `CancellationError`.
     func next(since began: ContinuousClock.Instant) async throws -> Bool {
         let passed = ContinuousClock.now - began
-        guard passed < Self.patience else { return false }
-        let limit = min(max(Self.firstLook, passed), Self.patience - passed)
+        guard passed < Self.timeout else { return false }
+        let limit = min(max(Self.firstPollDelay, passed), Self.timeout - passed)
         await signal.wait(atMost: limit)
         try Task.checkCancellation()
         return true

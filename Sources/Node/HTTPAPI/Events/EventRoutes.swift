@@ -46,8 +46,8 @@ enum EventRoutes {
         }
         let lastID = request.lastEventID.flatMap { $0.isEmpty ? nil : $0 } ?? request.query["after"]
         let after = lastID.flatMap { EventPosition(text: $0) }
-        let sight = EventSight(topics: topics, principal: request.principal)
-        let feed = EventFeed(concerns: sight.concerns, close: request.connection.close)
+        let filter = EventFilter(topics: topics, principal: request.principal)
+        let feed = EventFeed(concerns: filter.concerns, close: request.connection.close)
         guard let number = services.feeds.add(feed, of: request.principal.agent) else {
             throw Problem.notExecuted("This node serves no more event streams now")
         }
@@ -57,7 +57,7 @@ enum EventRoutes {
         // Not on the loop of the connection: what a reader has missed, or what comes at once, may be thousands of batches.
         let stream = await withTaskExecutorPreference(globalConcurrentExecutor) {
             await EventStream(
-                sight: sight, after: after, startsWithReset: lastID != nil && after == nil, feed: feed,
+                filter: filter, after: after, startsWithReset: lastID != nil && after == nil, feed: feed,
                 services: services)
         }
         if let session = stream.session { services.feeds.attach(session, to: number) }
@@ -72,7 +72,7 @@ enum EventRoutes {
         let body = ResponseBody { writer in
             defer { leave() }
             // A desktop hears little, and waits for it: each change of thread waits for a core (decision 0003).
-            try await withTaskExecutorPreference(sight.isOfOneAgent ? nil : globalConcurrentExecutor) {
+            try await withTaskExecutorPreference(filter.isForOneAgent ? nil : globalConcurrentExecutor) {
                 try await stream.write(to: &writer, reading: requestBody)
             }
         }

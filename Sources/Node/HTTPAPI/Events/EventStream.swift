@@ -9,7 +9,7 @@ import Routing
 struct EventStream: Sendable {
     /// For ``EventHub/stopReading(_:)``.
     let reader: UInt64
-    private let sight: EventSight
+    private let filter: EventFilter
     private let start: EventPosition
     /// The feed heads of the shards for which the hub has no position.
     private let heads: EventPosition
@@ -22,14 +22,15 @@ struct EventStream: Sendable {
     let session: AgentSession?
 
     /// Begins to collect in `feed` what happens.
-    init(sight: EventSight, after: EventPosition?, startsWithReset: Bool, feed: EventFeed, services: APIServices) async
-    {
-        self.sight = sight
+    init(
+        filter: EventFilter, after: EventPosition?, startsWithReset: Bool, feed: EventFeed, services: APIServices
+    ) async {
+        self.filter = filter
         self.startsWithReset = startsWithReset
         self.feed = feed
         self.services = services
-        session = AgentSession(sight, services)
-        let shards = Self.shards(of: sight.topics, services)
+        session = AgentSession(filter, services)
+        let shards = Self.shards(of: filter.topics, services)
         let hub = services.node.events
         var start = after ?? hub.position(of: shards)
         heads = await Self.missingHeads(of: shards, services)
@@ -54,8 +55,8 @@ struct EventStream: Sendable {
 
     private func run(_ out: inout any ResponseBodyWriter) async throws {
         var events = EventWriter(
-            cluster: services.node.settings.cluster, sight: sight, format: services.node.format, position: start)
-        session?.say()
+            cluster: services.node.settings.cluster, filter: filter, format: services.node.format, position: start)
+        session?.renew()
         // Before the opening, whose id would let a client resume without having seen the reset.
         if startsWithReset { try await out.write(events.reset(to: start, at: services.now)) }
         try await out.write(events.opening)
@@ -66,7 +67,7 @@ struct EventStream: Sendable {
         try await replayToHeads(replay, &events, &out)
         // A later gap may hide offers, which the feed does not store, so an agent's session gets a reset for it.
         var mayReplay = session == nil || startsWithGap
-        let live = sight.countedQueues.isEmpty ? nil : LiveFigures(sight, feed, services)
+        let live = filter.countedQueues.isEmpty ? nil : LiveStatistics(filter, feed, services)
         let following = live.map { live in Task { await live.follow() } }
         defer { following?.cancel() }
         for await item in feed.items {
@@ -79,23 +80,23 @@ struct EventStream: Sendable {
                     try await out.write(buffer)
                 }
                 // It runs on a loop: what it has missed goes in portions.
-                if sight.isOfOneAgent { await Task.yield() }
+                if filter.isForOneAgent { await Task.yield() }
             case .reset(let position):
                 await live?.touchAll()
                 defer { mayReplay = session == nil }
                 if mayReplay, try await replay.write(upTo: position, &events, to: &out) { continue }
                 try await out.write(events.reset(to: position, at: services.now))
             case .look:
-                for (queue, figures) in await live?.takeNews() ?? [] {
+                for (queue, figures) in await live?.takeUpdates() ?? [] {
                     try await out.write(events.figures(figures, of: queue, at: services.now))
                 }
             case .heartbeat(let passed):
                 events.pass(passed)
                 await live?.touchAll()
-                session?.say()
+                session?.renew()
                 try await out.write(events.heartbeat)
                 feed.tookHeartbeat()
-                if services.now >= sight.principal.expires {
+                if services.now >= filter.principal.expires {
                     return try await out.write(events.expired(at: services.now))
                 }
             }
@@ -133,6 +134,6 @@ struct EventStream: Sendable {
     /// Rings are not kept: a session that begins, or comes back, gets those that ring now.
     private func openOffers() async throws -> [(work: OfferedWork, body: JSONValue)] {
         guard let view = try await session?.openOffers() else { return [] }
-        return await AgentBody.offers(view, for: sight.principal, services)
+        return await AgentBody.offers(view, for: filter.principal, services)
     }
 }

@@ -18,7 +18,7 @@ struct EventTopic: Sendable, Hashable {
     /// Nil for all.
     let key: String?
     /// Only what the queue counts, not what happens to it.
-    var isOfFigures = false
+    var isStatistics = false
 
     /// Reads `queue:q1,agent:a1,conversation:*,statistics:q1`.
     static func list(_ text: String) throws(Problem) -> [EventTopic] {
@@ -26,7 +26,7 @@ struct EventTopic: Sendable, Hashable {
         for part in text.split(separator: ",", omittingEmptySubsequences: false) {
             let sides = part.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
             if sides.count == 2, sides[0] == figures, String(sides[1]).isIdentifier {
-                topics.append(EventTopic(kind: .queue, key: String(sides[1]), isOfFigures: true))
+                topics.append(EventTopic(kind: .queue, key: String(sides[1]), isStatistics: true))
                 continue
             }
             guard sides.count == 2, let kind = kinds.first(where: { $0.description == sides[0] }),
@@ -43,6 +43,6 @@ struct EventTopic: Sendable, Hashable {
     }
 
     func covers(_ entity: EntityID) -> Bool {
-        !isOfFigures && entity.kind == kind && key.map { $0 == entity.key } ?? true
+        !isStatistics && entity.kind == kind && key.map { $0 == entity.key } ?? true
     }
 }

@@ -10,15 +10,15 @@ struct EventWriter {
     private static let manyShards = 100
 
     let cluster: String
-    let sight: EventSight
+    let filter: EventFilter
     let format: FormatVersion
     /// Everything up to here has been written or was none of this reader's.
     private(set) var position: EventPosition
     private var nextID = Instant.zero
 
-    init(cluster: String, sight: EventSight, format: FormatVersion, position: EventPosition) {
+    init(cluster: String, filter: EventFilter, format: FormatVersion, position: EventPosition) {
         self.cluster = cluster
-        self.sight = sight
+        self.filter = filter
         self.format = format
         self.position = position
     }
@@ -38,14 +38,14 @@ struct EventWriter {
     mutating func events(of batch: EventBatch, at now: Instant, contexts: [String: JSONValue] = [:]) -> ByteBuffer? {
         if position.covers(batch.shard, epoch: batch.epoch, index: batch.index) { return nil }
         position.advance(to: batch)
-        guard let last = batch.notices.lastIndex(where: sight.sees) else { return nil }
+        guard let last = batch.notices.lastIndex(where: filter.sees) else { return nil }
         var buffer = ByteBuffer()
         var retained = 0
         for (offset, notice) in batch.notices.enumerated() {
             // Retained events are numbered among themselves, so their ids are the same in a replay and in the feed.
             let number = notice.audience == .topic ? retained : batch.notices.count + offset
             if notice.audience == .topic { retained += 1 }
-            guard sight.sees(notice) else { continue }
+            guard filter.sees(notice) else { continue }
             // Only the batch's last event moves the reader's position: a resume repeats rather than loses.
             if offset == last, now >= nextID {
                 buffer.writeString("id: \(id)\n")
@@ -87,7 +87,7 @@ struct EventWriter {
     /// An offer that rings already when its agent's session begins.
     func ringing(_ work: OfferedWork, _ offer: JSONValue, at now: Instant) -> ByteBuffer {
         var buffer = ByteBuffer()
-        let subject = EntityID(.agent, sight.principal.subject)
+        let subject = EntityID(.agent, filter.principal.subject)
         let body = CloudEvent.envelope(
             id: Self.alertID(of: work.offer.text), cluster: cluster, name: "offer.alerting", subject: subject,
             time: now,

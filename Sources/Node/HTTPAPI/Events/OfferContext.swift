@@ -7,23 +7,23 @@ import Routing
 /// Reads the customer and the work item that an offer carries, so that the agent's screen needs no further request.
 struct OfferContext {
     /// All offers that are told together do not wait longer for it (routing-semantics 11).
-    private static let patience = TimeSpan.seconds(2)
+    private static let timeout = TimeSpan.seconds(2)
     /// For one that has waited in vain before it was routed: the shard may be back by now.
-    private static let secondPatience = TimeSpan.milliseconds(50)
+    private static let retryTimeout = TimeSpan.milliseconds(50)
 
     private let services: APIServices
     private let principal: Principal
     private let end: Instant
 
     init(for principal: Principal, _ services: APIServices) {
-        (self.principal, self.services, end) = (principal, services, services.realNow + Self.patience)
+        (self.principal, self.services, end) = (principal, services, services.realNow + Self.timeout)
     }
 
     /// - Returns: `{"degraded": true}` where nobody could tell in time; where only the key store could not, that beside all but
     ///   what is sealed. Nil if the link is unverified and the customer belongs to other divisions.
     func read(_ customer: CustomerID, for conversation: String, in queue: QueueID, hasWaited: Bool) async -> JSONValue?
     {
-        let end = hasWaited ? min(end, services.realNow + Self.secondPatience) : end
+        let end = hasWaited ? min(end, services.realNow + Self.retryTimeout) : end
         let access = CustomerAccess(principal, serving: [queue], services)
         guard let group = try? await CustomerGroup(of: customer, services.system, mayBeOld: true, until: end),
             let isVisible = await isVisible(group, through: ConversationID(conversation), access, until: end)

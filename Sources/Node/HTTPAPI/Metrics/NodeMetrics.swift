@@ -87,21 +87,22 @@ package enum NodeMetrics {
         text.histogram("tandem_fsync_seconds", "How long syncs of the log took.", disk.syncTime)
     }
 
-    private static func membership(_ told: MembershipFigures, into text: inout PrometheusText) {
+    private static func membership(_ counters: MembershipFigures, into text: inout PrometheusText) {
         text.single(
-            "tandem_health_score", .gauge, "0 when the node keeps its own times, up to 8.", Double(told.healthScore))
-        text.single("tandem_probes_total", .counter, "Probes of other nodes.", Double(told.probes))
-        text.single("tandem_probes_failed_total", .counter, "Probes without an answer.", Double(told.failedProbes))
+            "tandem_health_score", .gauge, "0 when the node keeps its own times, up to 8.", Double(counters.healthScore)
+        )
+        text.single("tandem_probes_total", .counter, "Probes of other nodes.", Double(counters.probes))
+        text.single("tandem_probes_failed_total", .counter, "Probes without an answer.", Double(counters.failedProbes))
         text.single(
-            "tandem_suspicions_total", .counter, "Suspicions that the node raised.", Double(told.suspicions))
+            "tandem_suspicions_total", .counter, "Suspicions that the node raised.", Double(counters.suspicions))
         text.single(
             "tandem_suspicions_refuted_total", .counter, "Suspicions of other nodes that were false.",
-            Double(told.refuted))
+            Double(counters.refuted))
         text.single(
             "tandem_own_refutations_total", .counter, "Suspicions of this node, which it refuted.",
-            Double(told.refutations))
-        text.single("tandem_deaths_total", .counter, "Other nodes taken for dead.", Double(told.deaths))
-        text.single("tandem_pauses_total", .counter, "Times for which the node stood still.", Double(told.pauses))
+            Double(counters.refutations))
+        text.single("tandem_deaths_total", .counter, "Other nodes taken for dead.", Double(counters.deaths))
+        text.single("tandem_pauses_total", .counter, "Times for which the node stood still.", Double(counters.pauses))
     }
 
     private static func calls(_ calls: CallFigures, into text: inout PrometheusText) {

@@ -74,46 +74,54 @@ enum AuditRoutes {
         var (items, next): ([JSONValue], ArchiveList.Cursor?) = ([], nil)
         for _ in 0..<scanLimit where items.count < limit {
             guard let item = try await entries.next() else { return .page(items, nil, asOf: began) }
-            let deed = try Intervention(decoding: item.content)
-            if let from, deed.entry.time < from { return .page(items, nil, asOf: began) }
-            if isMeant(deed, by: request) { items.append(view(deed, reason: try await reason(of: deed, services))) }
+            let intervention = try Intervention(decoding: item.content)
+            if let from, intervention.entry.time < from { return .page(items, nil, asOf: began) }
+            if isMeant(intervention, by: request) {
+                items.append(view(intervention, reason: try await reason(of: intervention, services)))
+            }
             next = item.cursor
         }
         return .page(items, next, asOf: began)
     }
 
-    private static func isMeant(_ deed: Intervention, by request: APIRequest) -> Bool {
-        if let who = request.query["who"], deed.entry.who != who { return false }
-        if let id = request.query["conversation"], deed.subject != ConversationID(id).entity.subject { return false }
-        if let agent = request.query["agent"], deed.subject != AgentID(agent).entity,
-            ![deed.before.agent, deed.asked.agent, deed.after?.agent].contains(agent)
+    private static func isMeant(_ intervention: Intervention, by request: APIRequest) -> Bool {
+        if let who = request.query["who"], intervention.entry.who != who { return false }
+        if let id = request.query["conversation"], intervention.subject != ConversationID(id).entity.subject {
+            return false
+        }
+        if let agent = request.query["agent"], intervention.subject != AgentID(agent).entity,
+            ![intervention.before.agent, intervention.asked.agent, intervention.after?.agent].contains(agent)
         {
             return false
         }
-        return request.principal.sees(division: deed.division)
+        return request.principal.sees(division: intervention.division)
     }
 
     /// Nil also where it was forgotten with the customer.
-    private static func reason(of deed: Intervention, _ services: APIServices) async throws -> String? {
-        guard let name = deed.reason, deed.subject.kind == .conversation else { return deed.reason }
-        let conversation = try await ConversationRoutes.view(ConversationID(deed.subject.key), services)
+    private static func reason(of intervention: Intervention, _ services: APIServices) async throws -> String? {
+        guard let name = intervention.reason, intervention.subject.kind == .conversation else {
+            return intervention.reason
+        }
+        let conversation = try await ConversationRoutes.view(ConversationID(intervention.subject.key), services)
         return conversation?.reasons.first { $0.name == name }?.value
     }
 
-    private static func view(_ deed: Intervention, reason: String?) -> JSONValue {
+    private static func view(_ intervention: Intervention, reason: String?) -> JSONValue {
         let outcome =
-            switch deed.status {
+            switch intervention.status {
             case 0: "asked"
             case 200..<300: "done"
             case 400..<500, 503: "refused"
             default: "unknown"
             }
-        let (entry, subject, isAgent) = (deed.entry, JSONValue.text(deed.subject.key), deed.subject.kind == .agent)
+        let (entry, subject, isAgent) = (
+            intervention.entry, JSONValue.text(intervention.subject.key), intervention.subject.kind == .agent
+        )
         return .fields([
             "time": .time(entry.time), "who": .text(entry.who), "what": .text(entry.what), "node": .text(entry.node),
             "conversation": isAgent ? .none : subject, "agent": isAgent ? subject : .none,
-            "reason": reason.map(JSONValue.text), "outcome": .text(outcome), "asked": standing(deed.asked),
-            "before": standing(deed.before), "after": deed.after.map(standing),
+            "reason": reason.map(JSONValue.text), "outcome": .text(outcome), "asked": standing(intervention.asked),
+            "before": standing(intervention.before), "after": intervention.after.map(standing),
         ])
     }
 

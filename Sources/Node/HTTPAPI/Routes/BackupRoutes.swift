@@ -8,7 +8,7 @@ import Routing
 /// Backups: what a cluster keeps for long, read page by page, and given to a new one. The keys go apart from the rest.
 enum BackupRoutes {
     private static let path = "\(Route.base)/cluster/backups"
-    private static let places = PlaceCursor(numbers: "0[0-4]0[01][0-9a-f]{32}")
+    private static let places = PositionCursor(numbers: "0[0-4]0[01][0-9a-f]{32}")
     private static let cursor = Route.QueryParameter(
         name: "cursor", schema: .text(1...1_000), note: "nextCursor of the page before.")
 
@@ -60,7 +60,7 @@ enum BackupRoutes {
         // Read after the records, since the version floor may have risen meanwhile.
         let format = services.node.format
         let items = records.map { view($0, format) }
-        return try await page(items, format, next.map { PlaceCursor.text($0.encoded) }, services)
+        return try await page(items, format, next.map { PositionCursor.text($0.encoded) }, services)
     }
 
     private static func readKeys(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {

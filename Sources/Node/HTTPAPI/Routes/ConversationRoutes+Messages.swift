@@ -10,7 +10,7 @@ extension ConversationRoutes {
     /// A page ends behind so much text.
     private static let pageBytes = 1 << 20
     /// How far back a choice can refer.
-    private static let choiceReach = TranscriptReader.Room(messages: 1_000, bytes: 4 << 20)
+    private static let choiceSearchBudget = TranscriptReader.Budget(messages: 1_000, bytes: 4 << 20)
 
     static let messages: [Route] = [
         Route(
@@ -58,9 +58,9 @@ extension ConversationRoutes {
         _ body: JSONValue?, in view: ConversationView, _ services: APIServices
     ) async throws -> MessageChoice? {
         guard let number = body?["message"]?.integer, let payload = body?["payload"]?.text else { return nil }
-        var room = choiceReach
+        var budget = choiceSearchBudget
         let page = try await TranscriptReader(view, services.node).page(
-            from: .start, after: UInt64(number - 1), in: &room)
+            from: .start, after: UInt64(number - 1), in: &budget)
         guard let offering = page.messages.last, offering.number == number else {
             throw Problem.invalid("/choice/message", "is not a recent message of this conversation")
         }
@@ -77,9 +77,9 @@ extension ConversationRoutes {
         if let customer = view.work.identification.customer {
             try await services.accesses.note(.messages, of: [customer], by: request, services)
         }
-        var room = TranscriptReader.Room(messages: Paging(request).limit, bytes: pageBytes)
+        var budget = TranscriptReader.Budget(messages: Paging(request).limit, bytes: pageBytes)
         let seen = request.query["after"].flatMap { UInt64($0) } ?? 0
-        let page = try await TranscriptReader(view, services.node).page(from: cursor, after: seen, in: &room)
+        let page = try await TranscriptReader(view, services.node).page(from: cursor, after: seen, in: &budget)
         return .page(MessageBody.views(page.messages, in: view), page.next, asOf: began)
     }
 }

@@ -9,11 +9,11 @@ import RuleDocuments
 /// What the law asks: to tell a customer everything, and to forget it (GDPR, articles 15 and 17).
 extension CustomerRoutes {
     static let officers: [Role] = [.admin, .compliance]
-    private static let reportedMessages = TranscriptReader.Room(messages: 10_000, bytes: 16 << 20)
+    private static let reportedMessages = TranscriptReader.Budget(messages: 10_000, bytes: 16 << 20)
     private static let reportedAccesses = 1_000
     /// How long an answer waits for entities to forget; the driver looks for work once a second.
-    private static let erasingPatience = TimeSpan.seconds(3)
-    private static let erasingPause = Duration.milliseconds(100)
+    private static let erasureTimeout = TimeSpan.seconds(3)
+    private static let erasurePollInterval = Duration.milliseconds(100)
 
     static let rights: [Route] = [
         Route(
@@ -65,11 +65,11 @@ extension CustomerRoutes {
     /// Waits until the customer is gone, so that whoever reads next finds nobody; not for conversations that go on.
     /// The wish is committed, so no failure here is one of the request.
     private static func progress(of asked: Erasure, _ services: APIServices) async -> JSONValue {
-        let end = services.realNow + erasingPatience
+        let end = services.realNow + erasureTimeout
         var erasure = asked
         var found = ErasureReply([asked])
         while erasure.stage == .erasing, erasure.openConversations == 0, !Task.isCancelled {
-            try? await Task.sleep(for: erasingPause)
+            try? await Task.sleep(for: erasurePollInterval)
             let reply = try? await services.system.call(until: end) {
                 try await services.system.erasures.find(asked.number)
             }
@@ -120,18 +120,18 @@ extension CustomerRoutes {
         let journey = try await selection.journey(centre)
         let conversations = try await selection.conversations()
         var isWhole = selection.isWhole
-        var (told, reasons, transcripts): ([JSONValue], [JSONValue], [JSONValue]) = ([], [], [])
-        var (room, items) = (reportedMessages, [JSONValue]())
+        var (exported, reasons, transcripts): ([JSONValue], [JSONValue], [JSONValue]) = ([], [], [])
+        var (budget, items) = (reportedMessages, [JSONValue]())
         for view in conversations {
             let conversation = view.id
-            told.append(ConversationBody(view, services).body)
+            exported.append(ConversationBody(view, services).body)
             if conversation.isTypedWorkItem,
                 let item = try await WorkItemBody.read(conversation, withTicket: false, services)
             {
                 items.append(item.body)
             }
             reasons += view.reasons.map { ["conversation": .text(conversation.key), "reason": .text($0.value)] }
-            let (messages, rest) = try await TranscriptReader(view, services.node).page(from: .start, in: &room)
+            let (messages, rest) = try await TranscriptReader(view, services.node).page(from: .start, in: &budget)
             if rest != nil { isWhole = false }
             if messages.isEmpty { continue }
             transcripts.append(
@@ -151,7 +151,7 @@ extension CustomerRoutes {
                 "customer": CustomerBody.view(group.whole, at: services.now),
                 "journey": .list(journey.map(JourneyBody.view)),
                 "isWhole": .flag(isWhole), "omitsUnverified": .flag(selection.omitsUnverified),
-                "conversations": .list(told),
+                "conversations": .list(exported),
                 "transcripts": .list(transcripts), "workItems": .list(items), "eventTypes": .list(purposes),
                 "reasons": .list(reasons), "accesses": .list(accesses.items), "asOf": .time(services.now),
             ])

@@ -87,9 +87,9 @@ enum PlacementRoutes {
             method: "POST", template: "\(Route.base)/cluster/nodes/{id}/\(action)", summary: summary, roles: [.admin],
             body: .optional(.object("DryRunInput", [dryRun])), answers: [planned, begun],
             handler: { request, services in
-                let wish = command(NodeID(request.parameter("id")))
-                if request.body["dryRun"]?.flag == true { return try await rehearse(wish, request, services) }
-                return try await begin(wish, request, services)
+                let requested = command(NodeID(request.parameter("id")))
+                if request.body["dryRun"]?.flag == true { return try await dryRun(requested, request, services) }
+                return try await begin(requested, request, services)
             })
     }
 
@@ -105,10 +105,10 @@ enum PlacementRoutes {
         return plan(steps, services)
     }
 
-    private static func rehearse(
+    private static func dryRun(
         _ command: ClusterCommand, _ request: APIRequest, _ services: APIServices
     ) async throws -> APIAnswer {
-        let reply = try await RegistryRehearsal.plan(command, at: services.now) { try await ask($0, request, services) }
+        let reply = try await RegistryDryRun.plan(command, at: services.now) { try await ask($0, request, services) }
         guard case .plan(let steps) = try granted(reply) else { throw Problem.failure() }
         return plan(steps, services)
     }

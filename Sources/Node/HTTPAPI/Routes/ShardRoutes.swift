@@ -26,7 +26,7 @@ enum ShardRoutes {
     ]
 
     /// How long, and after which pause, the new leader is looked for.
-    private static let patience = TimeSpan.seconds(2)
+    private static let leaderTimeout = TimeSpan.seconds(2)
     private static let pause = Duration.milliseconds(20)
 
     // MARK: list
@@ -133,13 +133,13 @@ enum ShardRoutes {
     }
 
     /// A node without a replica only guesses, and learns better only from a call that is refused: it asks one that has a replica.
-    private static func leader(of shard: ShardID, asking keeper: NodeID, _ node: ClusterNode) async -> NodeID? {
+    private static func leader(of shard: ShardID, asking host: NodeID, _ node: ClusterNode) async -> NodeID? {
         if node.map.hosts(node.id, shard) { return node.leader(of: shard) }
-        return try? await node.shardReports(of: keeper).first { $0.shard == shard }?.leader
+        return try? await node.shardReports(of: host).first { $0.shard == shard }?.leader
     }
 
     private static func waitUntilLeads(_ heir: NodeID, _ shard: ShardID, _ node: ClusterNode) async throws {
-        let end = node.world.clock.now + patience
+        let end = node.world.clock.now + leaderTimeout
         while node.world.clock.now < end {
             if await leader(of: shard, asking: heir, node) == heir { return }
             try await Task.sleep(for: pause)

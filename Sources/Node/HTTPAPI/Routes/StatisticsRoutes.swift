@@ -74,19 +74,21 @@ enum StatisticsRoutes {
             throw Problem.notFound("skill '\(unknown.skill.prefix(64))'")
         }
         guard skills.count <= 50 else { throw Problem.malformedQuery("skills", "names more than 50") }
-        let (wait, told) = try await services.system.queue(id).expectedWait(for: media, skills: skills)
+        let (wait, calibration) = try await services.system.queue(id).expectedWait(for: media, skills: skills)
         return APIAnswer(
             200,
             .fields([
-                "ewt": wait.map(ConversationBody.wait), "accuracy": told.flatMap(accuracy), "asOf": .time(services.now),
+                "ewt": wait.map(ConversationBody.wait), "accuracy": calibration.flatMap(accuracy),
+                "asOf": .time(services.now),
             ]))
     }
 
-    private static func accuracy(_ told: WaitEstimateCalibration) -> JSONValue? {
-        told.meanError.map { error in
+    private static func accuracy(_ calibration: WaitEstimateCalibration) -> JSONValue? {
+        calibration.meanError.map { error in
             [
-                "waits": .integer(Int64(clamping: told.count)),
-                "insideShare": .number((1_000 * Double(told.within) / Double(told.count)).rounded() / 1_000),
+                "waits": .integer(Int64(clamping: calibration.count)),
+                "insideShare": .number(
+                    (1_000 * Double(calibration.within) / Double(calibration.count)).rounded() / 1_000),
                 "meanAbsoluteErrorSeconds": .number((error * 10).rounded() / 10),
             ]
         }

@@ -63,7 +63,7 @@ public struct APIServer: Service {
     /// A connection without a request for so long is closed.
     public static let idleTimeout = TimeAmount.seconds(120)
     /// How long a node that stops, and has handed over, waits for clients to leave before it closes what is idle.
-    public static let patience = Duration.seconds(4)
+    public static let drainTimeout = Duration.seconds(4)
 
     private let settings: Settings
     private let routes: [Route]
@@ -149,10 +149,10 @@ public struct APIServer: Service {
             let task = Task {
                 await beforeClosing()
                 feeds.stop()
-                await drain.empties(within: Self.patience)
+                await drain.empties(within: Self.drainTimeout)
                 drain.release()
                 // Those that the server dropped are not among the ones that it waits for itself.
-                await drain.empties(within: Self.patience)
+                await drain.empties(within: Self.drainTimeout)
             }
             ending.withLock { $0 = task }
         }

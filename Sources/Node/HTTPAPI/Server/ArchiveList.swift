@@ -31,7 +31,7 @@ struct ArchiveList {
         var isOver = false
     }
 
-    fileprivate static let form = PlaceCursor(numbers: "[0-9a-f]{32}")
+    fileprivate static let form = PositionCursor(numbers: "[0-9a-f]{32}")
     /// What a route takes that gives a page of such a list.
     static let page: [Route.QueryParameter] = [.limit, form.parameter, .sort]
 
@@ -84,7 +84,7 @@ extension ArchiveList.Cursor {
         var writer = ByteWriter()
         writer.write(place.time)
         writer.write(place.number)
-        return PlaceCursor.text(writer.bytes + key.utf8)
+        return PositionCursor.text(writer.bytes + key.utf8)
     }
 
     /// Nil where the query has none.

@@ -11,7 +11,7 @@ enum InterventionRoutes {
     private static let presence = "agent.presence"
     private static let join = "conversation.join"
 
-    private static let deeds = [
+    private static let actions = [
         "PATCH /conversations/{id}": "conversation.change",
         "POST /conversations/{id}/assign": "conversation.assign",
         "POST /conversations/{id}/transfer": "conversation.transfer",
@@ -42,7 +42,9 @@ enum InterventionRoutes {
 
     /// The route as it is, unless it is one of an intervention.
     static func audited(_ route: Route) -> Route {
-        guard let deed = deeds["\(route.method) \(route.template.dropFirst(Route.base.count))"] else { return route }
+        guard let action = actions["\(route.method) \(route.template.dropFirst(Route.base.count))"] else {
+            return route
+        }
         var audited = route
         switch route.body {
         case .empty: audited.body = .optional(.object("InterventionInput", [reason]))
@@ -51,9 +53,9 @@ enum InterventionRoutes {
         case .unread, .json, .optional, .lines: break
         }
         audited.handler = { request, services in
-            guard try intervenes(deed, request) else { return try await route.handler(request, services) }
+            guard try intervenes(action, request) else { return try await route.handler(request, services) }
             let key = try await subject(of: request, by: route, services)
-            let intervention = try await authorize(deed, on: key, request, services)
+            let intervention = try await authorize(action, on: key, request, services)
             let outcome = try await Supervision(services.useCases).intervene(intervention) {
                 try await route.handler(request, services)
             } status: { result in
@@ -75,23 +77,23 @@ enum InterventionRoutes {
         return audited
     }
 
-    private static func intervenes(_ deed: String, _ request: APIRequest) throws(Problem) -> Bool {
+    private static func intervenes(_ action: String, _ request: APIRequest) throws(Problem) -> Bool {
         let hasReason = request.body["reason"]?.text != nil
         if request.principal.roles.isDisjoint(with: [.admin, .supervisor]) {
             if hasReason { throw .invalid("/reason", "is taken from supervisors and admins only") }
             return false
         }
         // Without a worktype there is no SLA clock, and a pause is an ordinary hold.
-        if deed == "workitem.pause" || deed == "workitem.resume" {
+        if action == "workitem.pause" || action == "workitem.resume" {
             return hasReason || ConversationID(request.parameter("id")).isTypedWorkItem
         }
         // A supervisor's own break is no intervention.
-        return hasReason || deed != presence || request.parameter("id") != request.principal.subject
+        return hasReason || action != presence || request.parameter("id") != request.principal.subject
     }
 
-    private static func name(_ deed: String, _ request: APIRequest) -> String {
+    private static func name(_ action: String, _ request: APIRequest) -> String {
         if request.body["external"] != nil { return "conversation.transferOut" }
-        guard deed == join else { return deed }
+        guard action == join else { return action }
         let role = request.body["role"]?.text ?? "conference"
         let isOwn = request.body["agent"]?.text.map { $0 == request.principal.subject } ?? true
         return "conversation.\(role == "conference" && isOwn ? "barge" : role)"
@@ -112,10 +114,10 @@ enum InterventionRoutes {
 
     /// - Throws: a 404 problem if the principal may not see the subject.
     private static func authorize(
-        _ deed: String, on key: String, _ request: APIRequest, _ services: APIServices
+        _ action: String, on key: String, _ request: APIRequest, _ services: APIServices
     ) async throws -> Supervision.Request {
         let subject: Supervision.Subject
-        if deed == presence {
+        if action == presence {
             subject = .agent(AgentID(key), division: try await services.agent(key, for: request.principal).division)
         } else {
             let found = try await ConversationRoutes.body(key, request, services)
@@ -126,6 +128,7 @@ enum InterventionRoutes {
             state: body["onQueue"]?.flag == true ? "onQueue" : body["presence"]?.text, queue: body["queue"]?.text,
             agent: body["agent"]?.text)
         return Supervision.Request(
-            name(deed, request), on: subject, by: request.principal.subject, reason: body["reason"]?.text, asked: asked)
+            name(action, request), on: subject, by: request.principal.subject, reason: body["reason"]?.text,
+            asked: asked)
     }
 }

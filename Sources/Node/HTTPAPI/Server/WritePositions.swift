@@ -16,7 +16,7 @@ final class WritePositions: Sendable {
 
     /// A transfer goes to the queue, back to the conversation, on to the next queue or the customer; one is spare.
     private static let hops = 4
-    private static let patience = Duration.seconds(3)
+    private static let timeout = Duration.seconds(3)
     private static let pause = Duration.milliseconds(10)
     private static let limit = 10_000
 
@@ -47,7 +47,7 @@ final class WritePositions: Sendable {
     }
 
     private func catchUp(_ services: APIServices) async throws {
-        let end = ContinuousClock.now + Self.patience
+        let end = ContinuousClock.now + Self.timeout
         func wait() async throws {
             guard ContinuousClock.now < end else { throw CallError.notExecuted(.expired) }
             try await Task.sleep(for: Self.pause)

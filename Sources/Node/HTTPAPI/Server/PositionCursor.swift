@@ -3,7 +3,7 @@ internal import JSONDocuments
 /// The cursor of a list that is not in the order of ids: numbers of a fixed width and then a key, as hexadecimal digits.
 ///
 /// Every text of this form is a place in its list, so the OpenAPI document can say exactly which ones are refused.
-struct PlaceCursor {
+struct PositionCursor {
     /// The pattern of the digits before the key.
     let numbers: String
 

@@ -4,7 +4,7 @@ import Primitives
 import Testing
 
 /// The plan of a drain or a replacement, held against what the registry then does.
-@Suite struct RegistryRehearsalTests {
+@Suite struct RegistryDryRunTests {
     private final class Registry {
         var state = ClusterState(key: ClusterState.key)
         let now = Instant(microseconds: 1_000)
@@ -23,7 +23,7 @@ import Testing
         }
 
         func plan(_ command: ClusterCommand) async throws -> ClusterReply {
-            try await RegistryRehearsal.plan(command, at: now) { self.ask($0) }
+            try await RegistryDryRun.plan(command, at: now) { self.ask($0) }
         }
     }
 

@@ -2,7 +2,7 @@ package import Cluster
 package import Primitives
 
 /// Lets a copy of the registry decide, so that a plan and its refusals come from the code that would carry it out.
-package enum RegistryRehearsal {
+package enum RegistryDryRun {
     /// The steps that a command would begin, or what is left of the operation that it would go on with.
     /// - Parameters:
     ///   - command: one that begins an operation.

@@ -2,7 +2,7 @@ import Primitives
 import Routing
 
 /// What of all notices one reader of events gets: what it asked for, as far as it may see it.
-struct EventSight: Sendable {
+struct EventFilter: Sendable {
     let topics: [EventTopic]
     let principal: Principal
     /// The queues whose figures it wants.
@@ -10,10 +10,10 @@ struct EventSight: Sendable {
 
     init(topics: [EventTopic], principal: Principal) {
         (self.topics, self.principal) = (topics, principal)
-        countedQueues = Set(topics.filter(\.isOfFigures).compactMap { $0.key.map { QueueID($0) } })
+        countedQueues = Set(topics.filter(\.isStatistics).compactMap { $0.key.map { QueueID($0) } })
     }
 
-    var isOfOneAgent: Bool { topics.count == 1 && topics[0].kind == .agent && topics[0].key != nil }
+    var isForOneAgent: Bool { topics.count == 1 && topics[0].kind == .agent && topics[0].key != nil }
 
     /// Whether a notice is of interest, to be told or to look at what it may have changed.
     func concerns(_ notice: Notice) -> Bool {
@@ -27,7 +27,7 @@ struct EventSight: Sendable {
         switch notice.audience {
         case .agentSession: return isOwn
         // A session learns of its work through offers; its status would wake it once more for each conversation.
-        case .topic where isOwn && isOfOneAgent: return notice.name != "agent.status"
+        case .topic where isOwn && isForOneAgent: return notice.name != "agent.status"
         case .topic: return isOwn || principal.sees(division: notice.division)
         }
     }
