@@ -16,7 +16,7 @@ import ServerRuntime
 public import ServiceLifecycle
 import UnixSignals
 
-/// Configuration in, running node out: the graph of objects and their order of start and stop.
+/// Builds a node's objects from its configuration, and starts and stops them in order.
 public struct AssembledNode: Sendable {
     /// The version of this build.
     public static let version = "0.1.0"
@@ -36,7 +36,7 @@ public struct AssembledNode: Sendable {
     }
 
     /// Runs the node until the process is asked to stop.
-    /// - Parameter companions: what else runs from the moment when the node is ready until it stops.
+    /// - Parameter companions: further services, which run from when the node is ready until it stops.
     /// - Throws: ``Failure`` when it cannot start; nothing was changed then.
     public func run(beside companions: (TandemSystem) -> [any Service] = { _ in [] }) async throws {
         let host = HostMonitor(credentials, limit: .raise(filesPerConnection: 1, logger: logger), logger: logger)
@@ -98,7 +98,7 @@ public struct AssembledNode: Sendable {
             executor: { CallerExecutor(loop: NIOEntityLoop($0)) }, logger: logger,
             beforeClosing: { [drain = Drain(node: node, logger: logger)] in await drain.run() })
         var services = ServiceGroupConfiguration(
-            // Without a name each would be called by all that it holds, which is the whole node.
+            // Without a name, each service would be described by its contents, which include the whole node.
             services: ([api] + companions(system)).map { .init(service: $0, serviceName: "\(type(of: $0))") },
             gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
         // A client that never ends its request does not keep the node from stopping.
@@ -116,8 +116,8 @@ public struct AssembledNode: Sendable {
         try await controlLoop.shutdownGracefully()
     }
 
-    /// Clients that come before the node knows who leads would only wait. When the cluster is in trouble the node listens
-    /// all the same after a while, and says why it is not ready.
+    /// Delays listening until the node knows the leaders, since earlier clients would only wait. If the cluster is
+    /// unhealthy, the node starts listening after a while anyway, and reports why it is not ready.
     private func waitUntilReady(_ readiness: NodeReadiness) async {
         let began = ContinuousClock.now
         while readiness.reason != nil, ContinuousClock.now - began < .seconds(5) {
@@ -187,7 +187,7 @@ public struct AssembledNode: Sendable {
             settings, recovered: storage.recovered,
             writer: storage.writer, snapshotStorage: storage.snapshotStorage, loop: NIOEntityLoop(control.next()),
             clock: clock)
-        // A log that begins counts as a forced recovery: the time of the start names it.
+        // A new log counts as a forced recovery, which the start time identifies.
         let incarnation = UInt64(clamping: clock.now.microseconds)
         var node = ClusterNode.Settings(
             cluster: configuration.cluster, node: configuration.node, map: map, table: .contactCentre,

@@ -8,9 +8,9 @@ import NodeLog
 import Primitives
 import SecureTransport
 
-/// How a node comes to know its cluster: from its disk, by founding it, or by being taken in.
+/// Finds a node's cluster: from its disk, by founding the cluster, or by joining it.
 struct ClusterEntry {
-    /// Between two rounds of questions.
+    /// The pause between two rounds of requests.
     private static let pause = Duration.seconds(2)
 
     let configuration: NodeConfiguration
@@ -18,14 +18,14 @@ struct ClusterEntry {
     let logger: Logger
 
     /// The map that the node starts with.
-    /// - Throws: ``Failure`` when it has no part in the cluster; nothing was changed then.
+    /// - Throws: ``Failure`` if the node cannot be a member of the cluster. Nothing has changed then.
     func map(_ storage: NodeStorage, group: MultiThreadedEventLoopGroup) async throws -> ShardMap {
         guard let join = configuration.join else { return try founded(storage) }
         guard let map = storage.map else { return try await ask(join, storage, group) }
         return try checked(map, storage)
     }
 
-    /// The file says how the cluster begins; after that the map of its registry counts.
+    /// The configuration file defines only the initial cluster. After that, the registry's map applies.
     private func founded(_ storage: NodeStorage) throws -> ShardMap {
         let directory = configuration.data.directory
         // Every release computes the same initial map. A newer format is chosen when the registry is founded.
@@ -94,7 +94,7 @@ struct ClusterEntry {
                 let answer = await client.ask(host: seed.host, port: seed.port, request, secret: secret)
                 if let map = try take(answer, of: seed, storage, &refusals) { return try readable(map) }
             }
-            // One of them may know the cluster as it was; all of them are right.
+            // One seed's view may be out of date, so give up only if all of them refuse.
             guard refusals.count < join.seeds.count else {
                 throw Failure(
                     "node \(configuration.node) may not join: \(refusals.joined(separator: "; "))\nThe node did not start; "
@@ -109,7 +109,7 @@ struct ClusterEntry {
     ) throws -> ShardMap? {
         switch answer {
         case .accepted(let map):
-            // Written down first: whoever is a member and forgets it could never come back.
+            // Store the map first: a member that loses its record of joining could never come back.
             try storage.keep(map)
             logger.notice(
                 "joined the cluster", metadata: ["tandem.by": "\(seed.text)", "tandem.epoch": "\(map.epoch)"])
@@ -130,7 +130,7 @@ extension NodeConfiguration.Endpoint {
 }
 
 extension JoinRequest {
-    /// What a node says of itself, to those whom it wants to join and to its fellow founders.
+    /// Describes this node to the cluster that it wants to join, or to its fellow founders.
     init(_ configuration: NodeConfiguration, _ storage: NodeStorage) {
         self.init(
             cluster: configuration.cluster, node: configuration.node,

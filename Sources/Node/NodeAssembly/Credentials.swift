@@ -83,7 +83,7 @@ public struct Credentials: Sendable {
         }
     }
 
-    /// One token of each role for trying the API by hand, with the time at which they end.
+    /// Returns a token of each role for trying out the API, with an expiry time.
     func developmentTokens(now: Instant) throws -> [(role: String, token: String)] {
         guard let developmentKey else { return [] }
         return try ["admin", "supervisor", "integration", "reporting", "compliance", "rulesAuthor", "channel"].map {
@@ -95,7 +95,7 @@ public struct Credentials: Sendable {
     }
 }
 
-/// Says why the program ends, with its exit code.
+/// The reason why the program exits, with its exit code.
 public struct Failure: Error, CustomStringConvertible {
     public let description: String
     public let code: Int32

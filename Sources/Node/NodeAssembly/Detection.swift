@@ -3,7 +3,7 @@ import Membership
 import NodeIO
 import Primitives
 
-/// What the wish for a quick or a usual detection of losses means in times.
+/// The timeouts of quick and of usual failure detection.
 extension NodeConfiguration.Detection {
     /// Elections after 0.2 to 0.3 s.
     func apply(to log: inout ReplicatedLog.Settings) {
@@ -12,7 +12,7 @@ extension NodeConfiguration.Detection {
         log.raft = ReplicatedLog.quickSettings
     }
 
-    /// Membership: everything in two fifths of the time.
+    /// Shortens all membership timeouts to two fifths.
     func apply(to swim: inout SwimSettings) {
         guard self == .quick else { return }
         swim.tick = .milliseconds(20)

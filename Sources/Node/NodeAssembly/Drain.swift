@@ -2,11 +2,11 @@ import Cluster
 import Logging
 import Primitives
 
-/// Hands a node's shards over before it stops, so that a restart that somebody planned costs no election and no call.
+/// Hands a node's shards over before it stops, so that a planned restart causes no election and no failed call.
 struct Drain {
-    /// Longest wait: a cluster without another fit node must not keep this one from stopping.
+    /// The longest wait. A cluster without another healthy node must not keep this one from stopping.
     static let limit = Duration.seconds(10)
-    /// Shortest wait: for clients to take their next request elsewhere, as each answer asks them to.
+    /// The shortest wait, so that clients can send their next request elsewhere, as each response asks them to.
     private static let least = Duration.seconds(1)
     private static let look = Duration.milliseconds(50)
 

@@ -8,9 +8,9 @@ import SecureTransport
 
 /// Asks the other founders of a cluster whether they know this node, and with this data directory.
 ///
-/// A founder starts from its file alone, so one whose disk was wiped would take the cluster for a new one, and two of three
-/// would be a majority of it. It asks each of the others until all have answered, in every life, and ends as soon as one of
-/// them knows better.
+/// A founder starts from its configuration file alone. One whose disk was wiped would take the cluster for new, and two
+/// such nodes of three would form a majority. So at every start it queries the other founders until all have replied,
+/// and exits as soon as one of them contradicts it.
 struct FounderCheck {
     let configuration: NodeConfiguration
     let credentials: Credentials
@@ -18,7 +18,7 @@ struct FounderCheck {
     let node: ClusterNode
     let logger: Logger
 
-    /// The founders that are to be asked; none when all have answered in an earlier life.
+    /// The founders to query; empty if all of them have replied after an earlier start.
     var others: [NodeConfiguration.Peer] {
         get throws {
             guard configuration.join == nil, try !storage.isKnownToFounders else { return [] }
@@ -26,8 +26,8 @@ struct FounderCheck {
         }
     }
 
-    /// Asks until all of them that are members have answered, or the time is up.
-    /// - Returns: those that have not answered.
+    /// Queries until all founders that are still members have replied, or the time is up.
+    /// - Returns: the founders that have not replied.
     @discardableResult func ask(
         _ peers: [NodeConfiguration.Peer], every pause: Duration, for limit: Duration?,
         _ group: MultiThreadedEventLoopGroup

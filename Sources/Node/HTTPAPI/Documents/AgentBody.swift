@@ -12,7 +12,7 @@ enum AgentBody {
         return .object((AgentSettings.json.view(settings, id: id).members ?? []) + memberships)
     }
 
-    /// - Parameter live: nil while the agent's shard has not heard of the configuration.
+    /// - Parameter live: nil until the agent's shard has received the configuration.
     static func adding(_ live: AgentView?, to view: JSONValue) -> JSONValue {
         var members = view.members ?? []
         members += [
@@ -29,7 +29,7 @@ enum AgentBody {
         (live?.routingStatus ?? .offQueue).rawValue
     }
 
-    /// An award that is not granted yet is nobody's business but the agent's.
+    /// Renders an assigned slot. Returns nil for an award that is not granted yet, which is internal to the agent.
     static func inHand(_ slot: AgentSlot) -> JSONValue? {
         let state: String
         let work: OfferedWork

@@ -3,13 +3,13 @@ import PhoneNumbers
 import Primitives
 import Routing
 
-/// The number and the time of a callback, held against what its queue allows.
+/// Validates a callback's number and time against the settings of its queue.
 struct CallbackBody {
     private let body: JSONValue
     private let now: Instant
-    /// What is known of a zone by its name.
+    /// Looks up a time zone by its name.
     private let zones: (String) -> ZoneOffsets?
-    /// Whether the body has a number beside that of its customer.
+    /// Whether the body may have a number other than the customer's.
     private let takesNumber: Bool
     /// The service line whose country applies to a national number.
     private let line: String?
@@ -25,7 +25,7 @@ struct CallbackBody {
         self.takesNumber = takesNumber
     }
 
-    /// What the body agrees; without a number of its own the customer's is called.
+    /// Returns the requested callback. If the body has no number, the customer's number is used.
     func callback(
         in queue: QueueSettings, of customer: [Attribute], _ asked: inout RoutingRequestBody
     ) -> Callback? {
@@ -55,7 +55,7 @@ struct CallbackBody {
         return number
     }
 
-    /// When it is to be; nil: at once.
+    /// Returns the scheduled time, or nil to call at once.
     func due(_ asked: inout RoutingRequestBody) -> Instant? {
         guard let text = body["scheduledAt"]?.text else {
             if body["timeZone"] != nil { asked.note("/timeZone", "belongs to a scheduledAt") }
@@ -68,7 +68,7 @@ struct CallbackBody {
         return due
     }
 
-    /// By the clock of the zone that the body names, or in UTC.
+    /// Reads a time in the zone that the body names, or in UTC.
     private func time(_ text: String, _ asked: inout RoutingRequestBody) -> Instant? {
         guard let zone = body["timeZone"]?.text else {
             let due = Timestamp.instant(text)

@@ -7,9 +7,9 @@ import Routing
 /// A conversation in JSON, from its own log and its live ticket.
 struct ConversationBody {
     let view: ConversationView
-    /// The ticket at the queue's shard; nil when it is on its way there or back, or the conversation has ended.
+    /// The ticket as the queue's shard has it. Nil while it is in transit to or from the queue, or after the end.
     let live: QueuedTicketView?
-    /// Its interactions in a second medium, where they have been read.
+    /// The interactions that were added in a second medium, if they have been read.
     var added: [ConversationBody] = []
     let centre: CentreState
 
@@ -22,14 +22,14 @@ struct ConversationBody {
     /// One of ``Schema/conversationStates``. An offer that does not ring yet is waiting.
     var state: String { view.state(with: live) }
 
-    /// Whether the queue has promised the conversation to this agent and the conversation has yet to hear of it.
+    /// Whether the queue has connected this agent, and the conversation has not received that message yet.
     func isBeingConnected(to agent: AgentID) -> Bool {
         view.ended == nil && view.owner == nil && live?.state == .connected && live?.agent == agent
     }
 
     private var isWaiting: Bool { state == "waiting" }
 
-    /// The agents who have, or had, a part that they know of.
+    /// The agents who take or took part, and have been notified of it.
     var agents: Set<AgentID> {
         var agents = Set(view.segments.map(\.agent) + (live?.finished ?? []).map(\.agent))
         for agent in [view.owner, view.work.outboundBy] { if let agent { agents.insert(agent) } }
@@ -109,7 +109,7 @@ struct ConversationBody {
         ])
     }
 
-    /// Its own interaction; its members stand at the top too.
+    /// The fields of the conversation's own interaction. They also appear at the top level.
     private var interaction: [JSONValue.Member] {
         let position = (live?.position).flatMap { $0 > 0 && isWaiting ? JSONValue.integer(Int64($0)) : nil }
         return JSONValue.fields([
@@ -146,7 +146,7 @@ struct ConversationBody {
     }
 
     static func wait(_ wait: ExpectedWait) -> JSONValue {
-        // Whole seconds: nobody knows more.
+        // The estimate is no more precise than whole seconds.
         [
             "seconds": .number(wait.seconds.rounded()), "low": .number(wait.low.rounded()),
             "high": .number(wait.high.rounded()),
@@ -165,7 +165,7 @@ struct ConversationBody {
         .object(attributes.map { .init($0.name, .text($0.value)) })
     }
 
-    /// Those of the log, and those that the queue has not handed over yet, in order of their offers.
+    /// The logged segments and those that the queue has not reported yet, in the order of their offers.
     var segments: [SegmentBody] {
         var all = view.segments.map { SegmentBody($0, centre) }
         if let live, view.ended == nil {

@@ -10,12 +10,12 @@ extension NameForm {
 
 /// The ids of conversations and threads in requests.
 enum ConversationName {
-    /// The thread that a source calls so. Its name is no part of it, since it may say whose it is.
+    /// Derives a thread's id from a source's key. The id does not contain the key, which may identify a person.
     static func thread(_ key: String, in media: MediaType, principal: String) -> ThreadID {
         ThreadID(NameForm.thread.name(of: "\(media) \(principal.utf8.count) \(principal) \(key)"))
     }
 
-    /// Nil when no conversation can have this id: nobody is asked then.
+    /// Returns nil if no conversation can have this id, so that no shard needs to be queried.
     static func id(_ text: String) -> ConversationID? {
         NameForm.conversation.fits(text) || NameForm.workItem.fits(text) ? ConversationID(text) : nil
     }

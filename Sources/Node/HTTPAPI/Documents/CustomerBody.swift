@@ -3,9 +3,9 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// A customer in JSON, and what a body says of one.
+/// Converts between customers and JSON.
 enum CustomerBody {
-    /// The member that has all identifiers of a kind.
+    /// The name of the JSON member that lists the identifiers of a kind.
     static func list(of kind: CustomerIdentifier.Kind) -> String { "\(kind.rawValue)s" }
 
     static func view(_ view: CustomerView, at now: Instant) -> JSONValue {
@@ -42,8 +42,8 @@ enum CustomerBody {
         ])
     }
 
-    /// What the body says, and for the rest what was there before.
-    /// - Throws: a 422 problem with every text that is no identifier of its kind.
+    /// Reads a customer from a body. Fields that the body omits are taken from `before`.
+    /// - Throws: a 422 problem that lists every invalid identifier.
     static func read(
         _ body: JSONValue, over before: CustomerView? = nil, country: String?, at now: Instant
     ) throws(Problem) -> (profile: CustomerProfile, identifiers: [CustomerIdentifier]) {
@@ -95,9 +95,9 @@ enum CustomerBody {
         var consents: [Consent] = []
         for (index, item) in (body["consents"]?.list ?? []).enumerated() {
             let purpose = item["purpose"]?.text ?? ""
-            // One that lay ahead would outlast a withdrawal.
+            // A consent dated in the future would outlast a withdrawal.
             var time = min(now, try JourneyBody.past(item["time"], "/consents/\(index)/time", at: now))
-            // What is said now is the last word, though the node that took the one before had a faster clock.
+            // An undated consent overrides the previous one, even if that came through a node with a faster clock.
             if item["time"] == nil, let last = known.first(where: { $0.purpose == purpose }) {
                 time = max(time, last.time + .microseconds(1))
             }

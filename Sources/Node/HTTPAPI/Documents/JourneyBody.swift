@@ -2,7 +2,7 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// What happened with a customer, in JSON.
+/// Journey events in JSON.
 enum JourneyBody {
     static func view(_ event: JourneyEvent) -> JSONValue {
         .fields([
@@ -12,10 +12,10 @@ enum JourneyBody {
         ])
     }
 
-    /// - Throws: a 422 problem for a time that is none, lies ahead, or so far back that nobody is told of it any more.
+    /// - Throws: a 422 problem for a time that is invalid, in the future, or too old for the event to be retained.
     static func read(_ body: JSONValue, _ centre: CentreState, at now: Instant) throws(Problem) -> JourneyEvent {
         let time = try past(body["time"], "/time", at: now)
-        // It is not sealed: no word about a person may stand in its place.
+        // This field is not encrypted, so it must not hold personal data.
         if let text = body["conversation"]?.text, ConversationName.id(text) == nil {
             throw .invalid("/conversation", "must be the id of a conversation; put names of your own into attributes")
         }
@@ -30,18 +30,18 @@ enum JourneyBody {
         return event
     }
 
-    /// When something happened; now, where it is not said.
+    /// Reads the time of a past event. The default is now.
     static func past(_ value: JSONValue?, _ pointer: String, at now: Instant) throws(Problem) -> Instant {
         guard let text = value?.text else { return now }
         guard let time = Timestamp.instant(text) else {
             throw .invalid(pointer, Timestamp.expectation)
         }
-        // Between the clocks of two machines.
+        // Allows for clock skew between machines.
         guard time <= now + .seconds(60) else { throw .invalid(pointer, "lies in the future") }
         return time
     }
 
-    /// What an agent is to know with an offer; `conversation` is the one that is offered.
+    /// Returns the customer context that goes with an offer. `conversation` is the one being offered.
     static func context(
         _ view: CustomerView, events: [JourneyEvent], besides conversation: String?, _ centre: CentreState,
         at now: Instant

@@ -38,7 +38,7 @@ enum MenuBody {
         }
     }
 
-    /// The way to the final choice; empty where nothing was chosen.
+    /// Returns the path of options to the final choice; empty if nothing was chosen.
     static func chosen(_ keys: String?, at line: ServiceLine) throws(Problem) -> [MenuOption] {
         guard let keys else { return [] }
         do { return try line.choices(keys.utf8.map { $0 &- UInt8(ascii: "0") }) } catch {

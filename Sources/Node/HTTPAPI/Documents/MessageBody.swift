@@ -28,7 +28,8 @@ enum MessageBody {
         return .object(members)
     }
 
-    /// - Throws: a 403 problem for who writes in another's name; 422 where nothing is said, or an address is none.
+    /// - Throws: a 403 problem if the caller writes in another's name; a 422 problem for an empty message or an invalid
+    ///   URL.
     static func read(_ body: JSONValue, by principal: Principal) throws(Problem) -> MessageContent {
         let attachments = (body["attachments"]?.list ?? []).map {
             MessageContent.Attachment(

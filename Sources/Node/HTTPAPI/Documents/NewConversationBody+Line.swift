@@ -4,9 +4,9 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// Coming in at a service line.
+/// Conversations that arrive through a service line.
 extension NewConversationBody {
-    /// The same with the queue of its service line, and what that adds.
+    /// Returns this body with the queue and the other fields that its service line supplies.
     /// - Throws: a 409 problem while the line is closed, except for callbacks and for media that wait for its opening.
     func received(
         by centre: CentreState, _ services: APIServices, _ principal: Principal
@@ -33,12 +33,12 @@ extension NewConversationBody {
             case .some(let action): throw Self.closed(name, reception, action)
             }
         }
-        // Whoever is sent elsewhere hears no menu.
+        // A customer who is redirected to another queue hears no menu.
         let chosen = queue == line.queue ? try MenuBody.chosen(body["menuKeys"]?.text, at: line) : []
         queue = chosen.last?.queue ?? queue
         let own = body["skills"]?.list ?? []
         let named = Set(own.compactMap { $0["skill"]?.text })
-        // What was chosen says it more closely than the line.
+        // The chosen option's skills are more specific than the line's, and override them.
         let final = chosen.last?.skills ?? []
         let general = line.skills.filter { asked in !final.contains { $0.skill == asked.skill } }
         let added = (final + general).filter { !named.contains($0.skill) }.map(ConversationBody.skill)
@@ -65,7 +65,7 @@ extension NewConversationBody {
         return .object(own + [.init("menu", .text(chosen.map(\.name).joined(separator: " › ")))])
     }
 
-    /// As many as a request may name.
+    /// The most skills that a request may name.
     private static let skillLimit = 50
 
     private static func closed(_ name: String, _ reception: Reception, _ action: ServiceLine.Action) -> Problem {

@@ -3,15 +3,15 @@ import Primitives
 import Routing
 import RuleDocuments
 
-/// The body of `POST /conversations`, which has passed ``Schema/newConversation`` before.
+/// The body of `POST /conversations`, already validated against ``Schema/newConversation``.
 struct NewConversationBody {
     let body: JSONValue
-    /// That of the path; nil: the body says it.
+    /// The medium that the path implies, or nil if the body names it.
     let medium: MediaType?
     let now: Instant
-    /// What is known of a zone by its name.
+    /// Looks up a time zone by its name.
     let zones: @Sendable (String) -> ZoneOffsets?
-    /// The start of the routing request: the hours of its service line.
+    /// The initial routing request, which holds the opening hours of the service line.
     var hours = RoutingRequest()
 
     var queue: QueueID { QueueID(body["queue"]?.text ?? "") }
@@ -31,8 +31,9 @@ struct NewConversationBody {
         }
     }
 
-    /// The thread in which it is written, if it says so.
-    /// - Throws: a 422 problem with what no configuration could allow, whether the thread has a conversation or not.
+    /// Returns the thread that the body names, if any.
+    /// - Throws: a 422 problem for fields that are invalid in any configuration, whether or not the thread has a
+    ///   conversation.
     func thread(of principal: String) throws(Problem) -> ThreadID? {
         guard let key = body["threadKey"]?.text else { return nil }
         var problems: [FieldProblem] = []
@@ -51,7 +52,7 @@ struct NewConversationBody {
     }
 
     /// - Throws: a 422 problem with every field that does not fit the configuration.
-    /// - Parameter agent: who asks, where that is an agent.
+    /// - Parameter agent: the caller, if it is an agent.
     func work(
         queue settings: QueueSettings?, centre: CentreState, by agent: AgentID?
     ) throws(Problem) -> NewConversation {
@@ -115,7 +116,7 @@ struct NewConversationBody {
         return targets
     }
 
-    /// The language is a skill among the others.
+    /// Returns the requested skills. The language counts as one of them.
     private func skills(_ asked: inout RoutingRequestBody) -> [SkillRequest] {
         let requests = asked.skills() ?? []
         guard let language = body["language"]?.text else { return requests }

@@ -33,7 +33,8 @@ struct ReceiptBody {
         ]).members ?? []
     }
 
-    /// Seconds waited with what priority adds to them; the priority alone where the queue orders by that.
+    /// Renders a rank: the seconds waited plus the priority's bonus, or only the priority if the queue orders strictly
+    /// by it.
     private func rank(_ key: Int64, _ isStrict: Bool) -> JSONValue {
         isStrict ? .integer(0 &- key) : .number((Double(offered.milliseconds) - Double(key)) / 1_000)
     }

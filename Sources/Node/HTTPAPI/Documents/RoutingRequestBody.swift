@@ -2,7 +2,7 @@ internal import JSONDocuments
 import Routing
 import RuleDocuments
 
-/// What a body asks of routing, held against the configuration.
+/// Reads the routing fields of a body and validates them against the configuration.
 struct RoutingRequestBody {
     let body: JSONValue
     let centre: CentreState
@@ -15,7 +15,7 @@ struct RoutingRequestBody {
 
     mutating func note(_ pointer: String, _ detail: String) { problems.append(FieldProblem(pointer, detail)) }
 
-    /// - Throws: a 422 problem with every field that does not fit.
+    /// - Throws: a 422 problem that lists every invalid field.
     func check() throws(Problem) { if !problems.isEmpty { throw .invalid(problems) } }
 
     var priority: Int32? { body["priority"]?.integer.map { Int32(clamping: $0) } }
@@ -26,7 +26,7 @@ struct RoutingRequestBody {
         value?.members?.compactMap { member in member.value.text.map { Attribute(member.name, $0) } }
     }
 
-    /// Nil where the body says nothing of skills.
+    /// Returns nil if the body has no `skills`.
     mutating func skills() -> [SkillRequest]? {
         guard let list = body["skills"]?.list else { return nil }
         return list.enumerated().map { index, item in
@@ -48,8 +48,8 @@ struct RoutingRequestBody {
         return AgentID(name)
     }
 
-    /// The queue that the body names, where it takes this medium.
-    /// - Parameter isSeen: whether the principal may know of a queue of this division.
+    /// Returns the queue that the body names, if it accepts this medium.
+    /// - Parameter isSeen: whether the principal may see a queue of this division.
     mutating func queue(for media: MediaType, where isSeen: (String) -> Bool) -> QueueID? {
         guard let name = body["queue"]?.text else { return nil }
         guard let settings = centre.queues[QueueID(name)]?.document, isSeen(settings.division) else {

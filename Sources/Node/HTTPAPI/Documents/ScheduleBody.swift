@@ -3,7 +3,7 @@ import Primitives
 import Routing
 import RuleDocuments
 
-/// Opening hours in JSON: spans by the wall clock of a zone, once or again and again.
+/// Opening hours in JSON: single or recurring periods, in the local time of a zone.
 enum ScheduleBody {
     static func span(_ opening: OpeningHours.Opening) -> [JSONValue.Member] {
         JSONValue.fields([
@@ -17,7 +17,7 @@ enum ScheduleBody {
         return [FieldProblem("/timeZone", "is no IANA time zone, such as Europe/Zurich")]
     }
 
-    /// How long one may last, in days: what recurs, and what does not.
+    /// The longest recurring period and the longest single period, in days.
     private static let longest: (again: Int64, once: Int64) = (31, 366)
 
     static func opening(_ item: JSONValue, _ pointer: String, _ problems: inout [FieldProblem]) -> OpeningHours.Opening?

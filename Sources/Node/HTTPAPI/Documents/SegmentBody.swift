@@ -15,15 +15,15 @@ struct SegmentBody {
     private(set) var code: String?
     private var codeByDefault = false
     private var notes: String?
-    /// The codes that may be given, while one may be.
+    /// The allowed wrap-up codes, while a code can still be set.
     private var codes: [String]?
-    /// Why it was offered to this agent; nil where that is not known.
+    /// The reason why this agent got the offer; nil if it is unknown.
     private(set) var receipt: Receipt?
 
-    /// By this time segments stand in order.
+    /// The time by which segments are sorted.
     var order: Instant { offered ?? connected ?? .distantFuture }
 
-    /// One that the conversation knows.
+    /// Makes the body of a segment that the conversation has logged.
     init(_ segment: Segment, _ centre: CentreState) {
         id = segment.id
         queue = segment.queue
@@ -38,7 +38,7 @@ struct SegmentBody {
         }
     }
 
-    /// One of which only the queue knows that it came to nothing.
+    /// Makes the body of a failed attempt that only the queue knows.
     init(_ attempt: FinishedAttempt, of ticket: Ticket, in queue: QueueID) {
         id = SegmentID(ticket, attempt: attempt.attempt)
         self.queue = queue
@@ -54,7 +54,8 @@ struct SegmentBody {
         receipt = attempt.receipt?.value
     }
 
-    /// The one that rings, or of which the conversation has yet to hear; nil where nobody is asked.
+    /// Makes the body of an attempt that rings, or that the conversation has not received yet. Returns nil if there is
+    /// none.
     init?(_ live: QueuedTicketView, in queue: QueueID, as role: SegmentRole = .owner) {
         guard let agent = live.agent else { return nil }
         self.role = role
@@ -69,8 +70,8 @@ struct SegmentBody {
         }
     }
 
-    /// Why it came about; nil where that is not known.
-    /// - Parameter isSeen: whether the reader may know of a queue that has bid, too.
+    /// Renders the segment's routing receipt, or returns nil if there is none.
+    /// - Parameter isSeen: whether the reader may see another queue that has bid.
     func explanation(where isSeen: (QueueID) -> Bool) -> JSONValue? {
         guard var receipt, let offered = offered ?? connected else { return nil }
         receipt.beaten.removeAll { !isSeen($0.queue) }

@@ -2,7 +2,7 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// Figures in JSON (routing-semantics 10).
+/// Statistics in JSON (routing-semantics 10).
 enum StatisticsBody {
     static let counts: [(name: String, value: any KeyPath<ContactCounts, UInt64> & Sendable)] = [
         ("offered", \.offered), ("answered", \.answered), ("abandoned", \.abandoned),
@@ -20,23 +20,24 @@ enum StatisticsBody {
         ("afterContactWorkSeconds", { $0.handled > 0 ? $0.times.afterContactWork.seconds : nil }),
     ]
 
-    /// Of one queue and medium, or of several together.
+    /// One row of a report: a queue and medium, or a sum of several.
     struct Line {
         var queue: QueueID?
         var media: MediaType?
-        /// What else it is about, and its name.
+        /// The row's further dimension, and its value.
         var subject: StatisticsReport.Subject?
         var name: String?
         var counts = ContactCounts()
-        /// Those that have a goal for the time of answers.
+        /// The counts of the media that have a service-level target.
         var withGoal = ContactCounts()
-        /// Now, in the line of a queue.
+        /// The number waiting now. Only a queue's row has it.
         var waiting: UInt64?
-        /// Of an agent, the time on queue, and of it that with work in hand.
+        /// An agent's time on queue, and the part of it with assigned work.
         var staffed = TimeSpan.zero
         var occupied = TimeSpan.zero
 
-        /// Agents do not hear of everything that happens to a customer, and a code belongs to what was handled.
+        /// Whether a count applies to this row. Agents do not see every event, and a wrap-up code covers only handled
+        /// work.
         private func isCounted(_ name: String) -> Bool {
             switch subject {
             case .agent: ["offered", "answered", "unanswered", "declined", "handled"].contains(name)

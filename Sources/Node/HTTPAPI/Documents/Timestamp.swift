@@ -1,7 +1,7 @@
 internal import JSONDocuments
 import Primitives
 
-/// Moments as the API writes them: RFC 3339 in UTC with milliseconds.
+/// Times in the API's format: RFC 3339 in UTC with milliseconds.
 enum Timestamp {
     private static let dayLength: Int64 = 86_400_000
     /// 1970 began on a Thursday.
@@ -116,7 +116,7 @@ enum Timestamp {
         }
     }
 
-    /// `2026-01-31T08:00`, or with seconds: by a wall clock, in no zone.
+    /// Formats a local time without a zone, as `2026-01-31T08:00` or with seconds.
     static func text(_ time: CivilTime) -> String {
         let (date, second) = (time.date, time.secondOfDay)
         let clock = [second / 3_600, second / 60 % 60] + (second % 60 == 0 ? [] : [second % 60])

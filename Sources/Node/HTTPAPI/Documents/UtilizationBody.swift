@@ -2,7 +2,7 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// Utilization in JSON: what a document says, and nothing that holds without it.
+/// Utilization in JSON: only the values that a document sets, without inherited ones.
 enum UtilizationBody {
     static func view(_ rules: UtilizationRules) -> JSONValue {
         .fields([

@@ -4,14 +4,14 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// An agent's open stream of its own events: as long as it is open, the agent is there.
+/// An agent's stream of its own events. The agent counts as connected while the stream is open.
 struct AgentSession: Sendable {
     private let agent: AgentID
     private let principal: Principal
     private let number: UInt64
     private let services: APIServices
 
-    /// Nil where the reader is no agent that follows itself.
+    /// Returns nil unless the reader is an agent that subscribes to its own topic.
     init?(_ filter: EventFilter, _ services: APIServices) {
         guard let agent = filter.principal.agent, filter.topics.contains(EventTopic(kind: .agent, key: agent.key))
         else {
@@ -23,7 +23,8 @@ struct AgentSession: Sendable {
         number = .random(in: .min..<AgentCommand.allSessions)
     }
 
-    /// Said when it opens and with each heartbeat: what is lost of it, the next one says again.
+    /// Renews the session when the stream opens and at each heartbeat, so the next heartbeat makes up for a lost
+    /// renewal.
     func renew() {
         Task { try? await register() }
     }
@@ -33,17 +34,18 @@ struct AgentSession: Sendable {
         _ = try await services.system.agent(agent).renewSession(number)
     }
 
-    /// The desktop has closed it. A node that stops closes streams too, but its desktops go on at another one.
+    /// Ends the session because the desktop has closed the stream. Does nothing if the node is stopping, since its
+    /// desktops reconnect to another node.
     func close() {
         guard !services.feeds.isStopped else { return }
         Task { try? await services.system.agent(agent).closeSession(number) }
     }
 
-    /// Who the customers are whose offers ring with this batch.
+    /// Returns the customer context of each offer that starts ringing in this batch.
     func contexts(of batch: EventBatch) async -> [String: JSONValue] {
         await OfferContext(for: principal, services).read(batch, for: agent.entity)
     }
 
-    /// The offers that ring now: rings are not kept, and whoever comes back has missed some.
+    /// Returns the offers that ring now. Alerts are not stored, so a client that reconnects may have missed some.
     func openOffers() async throws -> AgentView? { try await services.live(agent) }
 }

@@ -1,26 +1,26 @@
 import Cluster
 import Primitives
 
-/// Waits for word of one entity's changes, where a route would otherwise ask the entity again and again.
+/// Waits for an event of one entity, so that a route does not have to poll the entity.
 ///
-/// Word is a hint to look, no more: it may come for another change, twice, or not at all, as when a feed is away. So
-/// every wait has a limit, and whoever waited reads the entity.
+/// An event is only a hint. It may concern another change, arrive twice, or be lost, as when a feed is disconnected.
+/// Every wait therefore has a timeout, and the caller reads the entity afterwards.
 struct EntityWatch: Sendable {
-    /// How long an answer waits for a change that is on its way; of the order of a change of leaders.
+    /// How long a response waits for a pending change. This is about as long as a change of leader takes.
     private static let timeout = Duration.milliseconds(1_800)
-    /// When a change is looked for without word of it.
+    /// The time after which the caller first checks for the change without having received an event.
     private static let firstPollDelay = Duration.milliseconds(50)
 
     private let signal: EventSignal
 
-    /// Begins to listen: nothing that is noticed from here on is missed.
+    /// Subscribes. No event that is published from now on is missed.
     init(_ entity: EntityID, _ services: APIServices) {
         let shard = services.node.settings.map.shard(of: entity)
         signal = EventSignal(services.node, shards: [shard]) { $0.entity == entity.subject }
     }
 
-    /// Waits for the next word, or a while that doubles each time.
-    /// - Returns: false, at once, when what began at `began` has taken ``timeout``.
+    /// Waits for the next event, or for a delay that doubles each time.
+    /// - Returns: false, at once, if ``timeout`` has passed since `began`.
     /// - Throws: `CancellationError`.
     func next(since began: ContinuousClock.Instant) async throws -> Bool {
         let passed = ContinuousClock.now - began

@@ -2,17 +2,17 @@ package import Cluster
 package import Primitives
 import Synchronization
 
-/// What is on its way to one reader of events. Bounded: a reader that does not keep up is cut off and must resume.
+/// The bounded buffer of one event reader. A reader that falls behind is disconnected and must resume.
 ///
-/// Most of what happens in a shard is none of a reader's: it is passed over here, and wakes nobody. How far that came goes
-/// with the next item, so that the reader's position does not stay behind.
+/// Most of a shard's events do not concern a given reader, and are skipped here without waking it. The next item
+/// carries the position up to which events were skipped, so that the reader's position still advances.
 package final class EventFeed: Sendable {
     package enum Item: Sendable {
-        /// Something for this reader, and what was passed over before it.
+        /// A batch for this reader, and the position up to which events were skipped before it.
         case batch(EventBatch, passed: EventPosition)
         case reset(EventPosition)
         case heartbeat(passed: EventPosition)
-        /// Somebody has something else for this reader: see ``EventFeed/look()``.
+        /// Another source has data for this reader: see ``EventFeed/look()``.
         case look
     }
 
@@ -20,9 +20,9 @@ package final class EventFeed: Sendable {
     package static let limit = 2 * EventHub.readerLimit
 
     private struct State {
-        /// What came before all that was missed had been collected; nil afterwards.
+        /// Items that arrive while the missed batches are still being collected; nil afterwards.
         var early: [EventHub.Item]? = []
-        /// Behind what was given last, as far as nothing was for this reader.
+        /// The position up to which events have been skipped since the last item.
         var passed = EventPosition()
         var isHeartbeatWaiting = false
 
@@ -47,8 +47,8 @@ package final class EventFeed: Sendable {
         self.close = close
     }
 
-    /// Takes what the hub gives.
-    /// - Returns: false when nothing more is wanted.
+    /// Accepts an item from the hub.
+    /// - Returns: false if the feed wants no more items.
     package func take(_ item: EventHub.Item) -> Bool {
         state.withLock { state in
             guard state.early != nil else { return put(item, &state) }
@@ -61,9 +61,10 @@ package final class EventFeed: Sendable {
         }
     }
 
-    /// Everything missed has been given: new batches may have come between it, on other threads.
-    /// - Parameter present: where the shards are now; batches of a lost log come before those of the present one. Asked
-    ///   while nothing can be added, so that no batch is of a later log than it names.
+    /// Starts delivery once the hub has supplied all missed batches. Other threads may have added new batches between
+    /// them.
+    /// - Parameter present: the shards' current positions. Batches of a lost log come before those of the current one.
+    ///   It is evaluated while nothing can be added, so that no batch belongs to a later log than it names.
     /// - Returns: whether the first item is a reset.
     @discardableResult package func begin(at present: @autoclosure () -> EventPosition = EventPosition()) -> Bool {
         state.withLock { state in
@@ -96,7 +97,7 @@ package final class EventFeed: Sendable {
             }
             return put(.batch(batch, passed: state.takePassed()))
         case .reset(let position):
-            // It covers what came before it.
+            // The reset's position covers the skipped events.
             _ = state.takePassed()
             return put(.reset(position))
         }
@@ -113,7 +114,7 @@ package final class EventFeed: Sendable {
         }
     }
 
-    /// Asks the reader for a sign of life; one that has not taken the last one is cut off.
+    /// Queues a heartbeat. A reader that has not consumed the previous one is disconnected.
     package func beat() {
         state.withLock { state in
             guard !state.isHeartbeatWaiting else { return cutOff() }
@@ -129,7 +130,7 @@ package final class EventFeed: Sendable {
         state.withLock { exchange(&$0.isHeartbeatWaiting, with: false) }
     }
 
-    /// Ends the stream after what waits.
+    /// Ends the stream after the buffered items.
     package func finish() { source.finish() }
 
     private func cutOff() {

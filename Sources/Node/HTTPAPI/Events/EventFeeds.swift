@@ -17,7 +17,7 @@ final class EventFeeds: Sendable {
 
     private let state = Mutex(State())
 
-    /// A number for the feed; nil when there are too many, or the node stops.
+    /// Registers a feed and returns its number; nil if there are too many, or the node is stopping.
     func add(_ feed: EventFeed, of agent: AgentID?) -> UInt64? {
         state.withLock { state in
             guard !state.isStopped, state.feeds.count < Self.limit else { return nil }
@@ -43,7 +43,7 @@ final class EventFeeds: Sendable {
 
     var sessions: [AgentSession] { state.withLock { Array($0.sessions.values) } }
 
-    /// From then on streams end because the node does.
+    /// Whether the node is stopping, and streams end for that reason.
     var isStopped: Bool { state.withLock { $0.isStopped } }
 
     /// Ends every stream that the token of one of these agents opened.

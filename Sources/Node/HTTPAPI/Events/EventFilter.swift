@@ -1,11 +1,11 @@
 import Primitives
 import Routing
 
-/// What of all notices one reader of events gets: what it asked for, as far as it may see it.
+/// Selects the events of one reader: those that it has subscribed to and may see.
 struct EventFilter: Sendable {
     let topics: [EventTopic]
     let principal: Principal
-    /// The queues whose figures it wants.
+    /// The queues whose statistics the reader has subscribed to.
     let countedQueues: Set<QueueID>
 
     init(topics: [EventTopic], principal: Principal) {
@@ -15,7 +15,7 @@ struct EventFilter: Sendable {
 
     var isForOneAgent: Bool { topics.count == 1 && topics[0].kind == .agent && topics[0].key != nil }
 
-    /// Whether a notice is of interest, to be told or to look at what it may have changed.
+    /// Whether an event is sent to the reader, or may have changed statistics that it follows.
     func concerns(_ notice: Notice) -> Bool {
         if notice.entity.kind == .queue, countedQueues.contains(QueueID(notice.entity.key)) { return true }
         return sees(notice)

@@ -53,8 +53,8 @@ enum EventRoutes {
         }
         // A deletion since the token was checked has missed this stream.
         if let agent = request.principal.agent, services.follower.current.isDeleted(agent) { feed.finish() }
-        // Subscribed before the answer begins: whoever has its head misses nothing that happens from then on.
-        // Not on the loop of the connection: what a reader has missed, or what comes at once, may be thousands of batches.
+        // Subscribe before the response begins, so that a client that has the headers misses no later event. This runs
+        // off the connection's event loop, because the missed or immediate events can be thousands of batches.
         let stream = await withTaskExecutorPreference(globalConcurrentExecutor) {
             await EventStream(
                 filter: filter, after: after, startsWithReset: lastID != nil && after == nil, feed: feed,
@@ -71,7 +71,8 @@ enum EventRoutes {
         let requestBody = request.connection.requestBody
         let body = ResponseBody { writer in
             defer { leave() }
-            // A desktop hears little, and waits for it: each change of thread waits for a core (decision 0003).
+            // A desktop receives few events and needs them promptly, and each thread hop waits for a core (decision
+            // 0003).
             try await withTaskExecutorPreference(filter.isForOneAgent ? nil : globalConcurrentExecutor) {
                 try await stream.write(to: &writer, reading: requestBody)
             }

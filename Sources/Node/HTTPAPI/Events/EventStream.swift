@@ -21,7 +21,7 @@ struct EventStream: Sendable {
     private let services: APIServices
     let session: AgentSession?
 
-    /// Begins to collect in `feed` what happens.
+    /// Subscribes, and starts collecting events in `feed`.
     init(
         filter: EventFilter, after: EventPosition?, startsWithReset: Bool, feed: EventFeed, services: APIServices
     ) async {
@@ -34,7 +34,7 @@ struct EventStream: Sendable {
         let hub = services.node.events
         var start = after ?? hub.position(of: shards)
         heads = await Self.missingHeads(of: shards, services)
-        // With a place in every shard, the feed can resume from any id of this stream.
+        // With a position in every shard, the feed can resume from any id of this stream.
         if after == nil { start.advance(to: heads) }
         self.start = start
         reader = hub.read(shards, after: start) { feed.take($0) }
@@ -79,7 +79,7 @@ struct EventStream: Sendable {
                 if let buffer = events.events(of: batch, at: services.realNow, contexts: contexts) {
                     try await out.write(buffer)
                 }
-                // It runs on a loop: what it has missed goes in portions.
+                // This runs on an event loop, so yield between batches while catching up.
                 if filter.isForOneAgent { await Task.yield() }
             case .reset(let position):
                 await live?.touchAll()
@@ -103,7 +103,8 @@ struct EventStream: Sendable {
         }
     }
 
-    /// Replays the gaps that the hub cannot report, because it has not heard from their shards since this node started.
+    /// Replays the gaps that the hub cannot report, because it has received nothing from their shards since this node
+    /// started.
     private func replayToHeads(
         _ replay: EventReplay, _ events: inout EventWriter, _ out: inout any ResponseBodyWriter
     ) async throws {
@@ -124,14 +125,14 @@ struct EventStream: Sendable {
         return heads
     }
 
-    /// Nil: all of them.
+    /// Returns the shards of these topics, or nil for all shards.
     private static func shards(of topics: [EventTopic], _ services: APIServices) -> Set<ShardID>? {
         guard !topics.contains(where: { $0.key == nil }) else { return nil }
         let map = services.node.settings.map
         return Set(topics.compactMap { topic in topic.key.map { map.shard(of: EntityID(topic.kind, $0)) } })
     }
 
-    /// Rings are not kept: a session that begins, or comes back, gets those that ring now.
+    /// Alerts are not stored, so a session that starts or reconnects gets the offers that ring now.
     private func openOffers() async throws -> [(work: OfferedWork, body: JSONValue)] {
         guard let view = try await session?.openOffers() else { return [] }
         return await AgentBody.offers(view, for: filter.principal, services)

@@ -2,22 +2,22 @@ import Cluster
 internal import JSONDocuments
 import Primitives
 
-/// What a reader wants to hear of: one entity, or all of a kind; or the figures of a queue.
+/// A subscription: the events of one entity or of all entities of a kind, or the statistics of a queue.
 struct EventTopic: Sendable, Hashable {
     static let kinds: [EntityKind] = [.queue, .agent, .conversation]
     private static let figures = "statistics"
-    /// The form of a list.
+    /// The pattern of a list of topics.
     static let listPattern = {
         let one = #"((queue|agent|conversation):(\*|[A-Za-z0-9._-]{1,64})|statistics:[A-Za-z0-9._-]{1,64})"#
         return "^\(one)(,\(one))*$"
     }()
-    /// Topics of one stream.
+    /// The most topics of one stream.
     static let limit = 100
 
     let kind: EntityKind
     /// Nil for all.
     let key: String?
-    /// Only what the queue counts, not what happens to it.
+    /// Whether the topic is the queue's statistics instead of its events.
     var isStatistics = false
 
     /// Reads `queue:q1,agent:a1,conversation:*,statistics:q1`.

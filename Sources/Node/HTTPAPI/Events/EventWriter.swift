@@ -4,7 +4,7 @@ import NIOCore
 import Primitives
 import Routing
 
-/// Writes what a reader may see of the notices, as server-sent events with CloudEvents 1.0 data.
+/// Writes the events that a reader may see, as server-sent events with CloudEvents 1.0 data.
 struct EventWriter {
     /// An id that covers more shards is long, and goes with at most one event a second.
     private static let manyShards = 100
@@ -12,7 +12,7 @@ struct EventWriter {
     let cluster: String
     let filter: EventFilter
     let format: FormatVersion
-    /// Everything up to here has been written or was none of this reader's.
+    /// Every event up to this position has been written, or was not for this reader.
     private(set) var position: EventPosition
     private var nextID = Instant.zero
 
@@ -26,12 +26,12 @@ struct EventWriter {
     /// The position as an event id that every node of the cluster can parse.
     private var id: String { format >= .v24 ? position.shortText : position.text }
 
-    /// The first words of a stream: how soon to come back, and where it begins.
+    /// The start of a stream: the reconnection delay and the initial position.
     var opening: ByteBuffer { ByteBuffer(string: "retry: 1000\nid: \(id)\n: open\n\n") }
 
     var heartbeat: ByteBuffer { ByteBuffer(string: ": heartbeat\nid: \(id)\n\n") }
 
-    /// Nothing up to there was for this reader.
+    /// Advances the position over events that were not for this reader.
     mutating func pass(_ passed: EventPosition) { position.advance(to: passed) }
 
     /// - Returns: nil when nothing of the batch is for this reader, or it was written before.
@@ -61,7 +61,7 @@ struct EventWriter {
         return buffer
     }
 
-    /// Tells the reader that events are missing: it reads the present state and goes on from here.
+    /// Notifies the reader that events are missing. It must read the current state and continue from this position.
     mutating func reset(to position: EventPosition, at now: Instant) -> ByteBuffer {
         self.position = position
         let body = String(decoding: streamEvent("stream.reset", at: now).encoded, as: UTF8.self)
@@ -96,7 +96,7 @@ struct EventWriter {
         return buffer
     }
 
-    /// The figures of a queue as they are now; nothing to resume from.
+    /// Writes a queue's current statistics. The event has no position to resume from.
     func figures(_ figures: JSONValue, of queue: QueueID, at now: Instant) -> ByteBuffer {
         var buffer = ByteBuffer()
         let body = CloudEvent.envelope(

@@ -4,9 +4,10 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// The figures of queues as a stream tells them: of the running half-hour, when something has happened to a queue, and at most once a second.
+/// Supplies a stream with queue statistics for the current half-hour: after each event of a queue, at most once a
+/// second.
 ///
-/// They are read beside the stream, so that a queue that does not answer holds nothing else up.
+/// A separate task reads them, so that an unresponsive queue does not delay the stream.
 actor LiveStatistics {
     private static let pause = Duration.seconds(1)
     private static let timeout = TimeSpan.seconds(2)
@@ -14,9 +15,9 @@ actor LiveStatistics {
     private let filter: EventFilter
     private let feed: EventFeed
     private let services: APIServices
-    /// Those whose figures may have changed.
+    /// The queues whose statistics may have changed.
     private var touched: Set<QueueID>
-    /// What was read last.
+    /// The statistics that were last read.
     private var known: [QueueID: JSONValue] = [:]
     private var updates: [(queue: QueueID, figures: JSONValue)] = []
 
@@ -32,16 +33,17 @@ actor LiveStatistics {
         }
     }
 
-    /// Notices were missed, or none come: what agents are done with is counted without one.
+    /// Marks every queue as changed. Events may have been missed, and work that agents finish is counted without an
+    /// event.
     func touchAll() { touched = filter.countedQueues }
 
-    /// What is to be told now.
+    /// Removes and returns the statistics that are ready to be sent.
     func takeUpdates() -> [(queue: QueueID, figures: JSONValue)] {
         defer { updates = [] }
         return updates
     }
 
-    /// Reads what was touched, until the task is cancelled.
+    /// Reads the statistics of changed queues, until the task is cancelled.
     func follow() async {
         while !Task.isCancelled {
             let asked = touched.sorted()
@@ -55,7 +57,7 @@ actor LiveStatistics {
     }
 
     private func look(at id: QueueID) async throws {
-        // As this node knows it: a queue may have come to a division that the reader does not see.
+        // Check the cached configuration each time: a queue may have moved to a division that the reader cannot see.
         guard let settings = services.follower.current.queues[id]?.document,
             filter.principal.sees(division: settings.division)
         else { return }

@@ -6,9 +6,9 @@ import Routing
 
 /// Reads the customer and the work item that an offer carries, so that the agent's screen needs no further request.
 struct OfferContext {
-    /// All offers that are told together do not wait longer for it (routing-semantics 11).
+    /// The timeout that all offers of one batch share (routing-semantics 11).
     private static let timeout = TimeSpan.seconds(2)
-    /// For one that has waited in vain before it was routed: the shard may be back by now.
+    /// The timeout if the customer lookup already timed out before routing. The shard may be available again by now.
     private static let retryTimeout = TimeSpan.milliseconds(50)
 
     private let services: APIServices
@@ -19,8 +19,8 @@ struct OfferContext {
         (self.principal, self.services, end) = (principal, services, services.realNow + Self.timeout)
     }
 
-    /// - Returns: `{"degraded": true}` where nobody could tell in time; where only the key store could not, that beside all but
-    ///   what is sealed. Nil if the link is unverified and the customer belongs to other divisions.
+    /// - Returns: `{"degraded": true}` if the customer could not be read in time. If only the key store timed out, that
+    ///   flag plus the unencrypted fields. Nil if the link is unverified and the customer belongs to other divisions.
     func read(_ customer: CustomerID, for conversation: String, in queue: QueueID, hasWaited: Bool) async -> JSONValue?
     {
         let end = hasWaited ? min(end, services.realNow + Self.retryTimeout) : end

@@ -6,7 +6,8 @@ import Primitives
 
 /// A credential for the URL of an event stream, because an `EventSource` cannot send a header.
 ///
-/// URLs end up in the logs of proxies, so a ticket is encrypted, is short-lived, and opens only the topics that it was issued for.
+/// URLs end up in the logs of proxies, so a ticket is encrypted, is short-lived, and opens only the topics that it was
+/// issued for.
 enum StreamTicket {
     static let parameter = "ticket"
     static let schema = Schema.text(1...65_536)

@@ -10,7 +10,8 @@ import Routing
 actor CentreMetrics {
     /// The most queues with a label of their own, in order of id. The rest share one.
     private static let queueLimit = 1_000
-    /// A reading visits every waiting list and agent, and `/metrics` needs no token, so scrapes share one for this long.
+    /// A reading visits every waiting list and agent, and `/metrics` needs no token, so scrapes share one for this
+    /// long.
     private static let reuse = TimeSpan.seconds(1)
 
     private struct Load {

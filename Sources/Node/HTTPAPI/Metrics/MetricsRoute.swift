@@ -2,7 +2,7 @@ import Cluster
 import HTTPServing
 import Primitives
 
-/// What this node tells monitoring. Like its health it needs no token: it holds counts, no word of a customer.
+/// Serves this node's metrics. Like the health routes it needs no token: it has only counts, and no customer data.
 enum MetricsRoute {
     static let route = Route(
         method: "GET", template: "/metrics", summary: "Tell the figures of this node", roles: [],
@@ -26,7 +26,7 @@ enum MetricsRoute {
 }
 
 extension APIServices {
-    /// The figures of a node, with the version of the program where it is this one.
+    /// Returns a node's metrics. For this node, it adds the version of the program.
     func figures(of peer: NodeID) async throws -> NodeFigures {
         var figures = try await node.figures(of: peer)
         if peer == node.id { (figures.version, figures.host) = (version, node.world.host()) }

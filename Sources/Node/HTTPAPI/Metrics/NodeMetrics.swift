@@ -2,9 +2,10 @@ package import Cluster
 import HTTPServing
 package import Primitives
 
-/// The figures of a node as metrics; docs/operator/monitoring.md says what each means. Renaming one breaks what others have built.
+/// Renders a node's metrics, which docs/operator/monitoring.md describes. Renaming one breaks users' dashboards and
+/// alerts.
 package enum NodeMetrics {
-    /// - Parameter started: when the interface was opened.
+    /// - Parameter started: when the HTTP server started.
     package static func text(_ figures: NodeFigures, history: HistoryFigures, started: Instant) -> String {
         var text = PrometheusText()
         node(figures, figures.time - started, into: &text)
@@ -145,7 +146,7 @@ package enum NodeMetrics {
             "tandem_received_bytes_total", .counter, "Bytes received from other nodes.", Double(links.bytesReceived))
     }
 
-    /// One sample for each group that the node keeps; there are at most 1,026.
+    /// One sample for each group that the node hosts; there are at most 1,026.
     private static func groups(_ groups: [GroupFigures], into text: inout PrometheusText) {
         let gauges: [(name: String, help: String, value: (GroupFigures) -> Double)] = [
             ("tandem_group_leads", "1 where the node leads the group.", { $0.role == .leader ? 1 : 0 }),

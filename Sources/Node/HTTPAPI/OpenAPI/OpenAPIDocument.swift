@@ -184,7 +184,7 @@ extension Route {
         return request + answers.compactMap(\.schema)
     }
 
-    /// The problems that the route may answer with.
+    /// The statuses of the problems that the route may return.
     var problemStatuses: Set<Int> {
         var statuses: Set<Int> = otherProblems.union([400, 406, 429, 500])
         if !isPublic { statuses.formUnion([401, 403, 503, 504]) }

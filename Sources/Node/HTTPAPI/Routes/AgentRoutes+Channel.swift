@@ -26,7 +26,8 @@ extension AgentRoutes {
 
     /// Returns the agent for whom the caller answers an offer.
     ///
-    /// If there is none, returns an id that no agent has. The queue refuses that, but still replays its reply to a retry.
+    /// If there is none, returns an id that no agent has. The queue refuses that, but still replays its reply to a
+    /// retry.
     static func answerer(of offer: OfferID, _ principal: Principal, _ services: APIServices) async throws -> AgentID {
         let own = principal.agent ?? AgentID("")
         guard principal.roles.contains(.channel), try await services.queue(offer.queue, for: principal) != nil,

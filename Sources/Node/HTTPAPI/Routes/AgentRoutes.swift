@@ -88,7 +88,7 @@ enum AgentRoutes {
         return .noContent
     }
 
-    /// An agent that was configured a moment ago may not have heard of it.
+    /// Waits for an agent that was created a moment ago and may not have received its configuration yet.
     private static func perform(
         _ operation: (Agent) async throws -> AgentReply, on agent: Agent
     ) async throws -> AgentReply {
@@ -105,10 +105,10 @@ enum AgentRoutes {
         if request.principal.agent != id, request.principal.roles.contains(.channel) {
             return try await voiceOffers(at: id, request, services)
         }
-        // Whoever holds an offer's id may accept it: they are shown to the agent alone.
+        // Knowing an offer's id is enough to accept it, so only its agent may see it.
         guard request.principal.agent == id else { throw Problem.forbidden("Offers are shown to their agent only") }
         _ = try await services.agent(id.key, for: request.principal)
-        // Whoever looks is there.
+        // Reading the offers shows that the agent is connected.
         try await services.system.agent(id).renewSession(AgentCommand.noSession)
         let live = try await services.live(id)
         var items: [JSONValue] = []
@@ -121,7 +121,7 @@ enum AgentRoutes {
     private static func offer(_ request: APIRequest, _ services: APIServices) async throws -> OfferID {
         let text = request.parameter("id")
         guard let offer = OfferID(text: text) else { throw Problem.notFound("offer '\(text.prefix(64))'") }
-        // A made-up offer must not call a queue into being.
+        // A forged offer id must not create a queue entity.
         guard try await services.queueExists(offer.queue) else { throw over }
         return offer
     }

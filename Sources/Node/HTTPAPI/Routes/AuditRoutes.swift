@@ -97,7 +97,7 @@ enum AuditRoutes {
         return request.principal.sees(division: intervention.division)
     }
 
-    /// Nil also where it was forgotten with the customer.
+    /// Returns the intervention's reason; nil also if it was erased with the customer.
     private static func reason(of intervention: Intervention, _ services: APIServices) async throws -> String? {
         guard let name = intervention.reason, intervention.subject.kind == .conversation else {
             return intervention.reason
@@ -132,7 +132,7 @@ enum AuditRoutes {
         ])
     }
 
-    /// Of all who were merged.
+    /// Lists the entries of the customer and of all records that are merged with it.
     static func list(
         of customer: CustomerID, after cursor: ArchiveList.Cursor, count: Int, _ services: APIServices
     ) async throws -> ArchiveList {

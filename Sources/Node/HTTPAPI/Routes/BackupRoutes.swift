@@ -5,7 +5,7 @@ import Logging
 import Primitives
 import Routing
 
-/// Backups: what a cluster keeps for long, read page by page, and given to a new one. The keys go apart from the rest.
+/// Backups: reads a cluster's long-lived data page by page, and restores it to a new cluster. Keys are read separately.
 enum BackupRoutes {
     private static let path = "\(Route.base)/cluster/backups"
     private static let places = PositionCursor(numbers: "0[0-4]0[01][0-9a-f]{32}")
@@ -117,7 +117,7 @@ enum BackupRoutes {
 
     private static func restore(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let writer = BackupWriter(services.system, author: services.author(of: request))
-        // Whoever restores has a file of keys, which may still have those who were forgotten here.
+        // The file of keys that is being restored may still have customers who were erased here.
         let forgotten = Set(try await services.system.erasures.recordKeysRead().erasures.flatMap(\.customers))
         let batch = LineBatch(thing: "a record", schema: .restoredRecord) { line in
             try requireFormat(of: line.body, services)

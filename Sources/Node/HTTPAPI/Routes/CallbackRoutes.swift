@@ -120,7 +120,7 @@ enum CallbackRoutes {
             .callback(in: queue, of: view.work.customer, &asked)
         try asked.check()
         guard let callback else { throw Problem.failure() }
-        // Else it has a number already, which stays.
+        // An existing callback keeps its number.
         if view.work.callback == nil { try await claim(callback.number, in: view.work.queue, for: view.id, services) }
         try await ConversationRoutes.perform(on: view.id, request, services) {
             try await $0.convert(to: callback, boost: queue.callback.priorityBoost)
@@ -138,6 +138,6 @@ enum CallbackRoutes {
 }
 
 extension ConversationView {
-    /// An agent and the customer are on the line.
+    /// Whether an agent is talking with the customer.
     fileprivate var isTalkedWith: Bool { owner != nil && !isToBeCalled }
 }

@@ -2,7 +2,7 @@ import Cluster
 internal import JSONDocuments
 import Primitives
 
-/// How each node of the cluster is, by its own word.
+/// The health of each node of the cluster, as that node reports it.
 enum ClusterHealthRoute {
     static let route = Route(
         method: "GET", template: "\(Route.base)/cluster/health", summary: "Show how each node is", roles: [.admin],
@@ -21,7 +21,7 @@ enum ClusterHealthRoute {
             ])
     }
 
-    /// All nodes are asked at once, each with its own time to answer.
+    /// Queries all nodes concurrently, each with its own timeout.
     private static func items(_ services: APIServices) async -> [JSONValue] {
         let nodes = services.node.map.nodes
         let answers = await withTaskGroup(of: (NodeID, JSONValue).self) { group in
@@ -85,10 +85,10 @@ enum ClusterHealthRoute {
 
     private static func count(_ number: Int) -> JSONValue { .integer(Int64(number)) }
 
-    /// A text, unless it is empty.
+    /// Returns nil for an empty text.
     private static func known(_ text: String) -> JSONValue? { text.isEmpty ? nil : .text(text) }
 
-    /// What so many of the durations do not exceed, in milliseconds; nil before there was one.
+    /// Returns a quantile of the durations in milliseconds, or nil if there is no sample.
     private static func bound(_ buckets: LatencyBuckets, _ share: Double) -> JSONValue? {
         buckets.quantile(share).map { .number(Double($0) / 1_000) }
     }

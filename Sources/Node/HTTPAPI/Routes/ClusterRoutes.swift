@@ -63,7 +63,7 @@ enum ClusterRoutes {
             ]))
     }
 
-    /// A text of a member, unless it gave none.
+    /// Returns nil if the member did not report this text.
     private static func known(_ text: String?) -> JSONValue? {
         text.flatMap { $0.isEmpty ? nil : .text($0) }
     }

@@ -5,7 +5,7 @@ import Routing
 
 /// One kind of configuration document: how it is found, read, written and removed. Makes the routes of its kind.
 struct ConfigurationKind: Sendable {
-    /// A document as it stands.
+    /// A stored document with its version.
     struct Entry: Sendable {
         let version: UInt64
         let division: String
@@ -16,18 +16,18 @@ struct ConfigurationKind: Sendable {
     let singular: String
     let schema: Schema
     let view: Schema
-    /// The answer of GET for one: nil is ``view``.
+    /// The response schema of a GET for one document; nil means ``view``.
     var liveView: Schema?
     let ids: @Sendable (CentreState) -> [String]
     let find: @Sendable (CentreState, String) -> Entry?
-    /// Throws a 422 problem for what the schema cannot see.
+    /// Throws a 422 problem for mistakes that the schema cannot detect.
     let change: @Sendable (String, JSONValue, APIServices) throws(Problem) -> CentreChange.What
     let removal: @Sendable (String) -> CentreChange.What
-    /// Throws a 422 problem for what no client may write, although a backup may bring it.
+    /// Throws a 422 problem for a document that no client may write, although a restored backup may contain it.
     var checkChange: @Sendable (CentreChange.What, CentreState, APIServices) throws -> Void = { _, _, _ in }
-    /// Throws when the document must stay.
+    /// Throws if the document must not be deleted.
     var checkRemoval: @Sendable (String, CentreState, APIServices) async throws -> Void = { _, _, _ in }
-    /// Adds what the entity itself knows.
+    /// Adds the entity's live state to the document.
     var enrich: (@Sendable (JSONValue, String, APIServices) async throws -> JSONValue)?
     /// Roles that may list and read the documents of their divisions.
     var listers: [Role] = .configurationReaders
@@ -39,7 +39,7 @@ struct ConfigurationKind: Sendable {
     /// Throws a 403 problem if a writer may not make this change or removal.
     var authorize: @Sendable (CentreChange.What, CentreState, Principal) throws -> Void = { _, _, _ in }
     var removalQuery: [Route.QueryParameter] = []
-    /// What it says that cannot be meant; the answer to a write tells it.
+    /// Finds settings that are probably mistakes. The response to a write lists them as warnings.
     var contradictions: @Sendable (CentreState, String) -> [Contradiction] = { _, _ in [] }
     /// Set for schemas and tables, which have routes of their own.
     var rules: RuleID.Kind?
@@ -175,7 +175,7 @@ struct ConfigurationKind: Sendable {
 }
 
 extension JSONValue {
-    /// The same with what whoever wrote it should look at again.
+    /// Returns this document with its warnings added.
     func warning(of contradictions: [Contradiction]) -> JSONValue {
         guard case .object(let members) = self, !contradictions.isEmpty else { return self }
         let warnings = contradictions.prefix(100).map { found -> JSONValue in
@@ -190,7 +190,7 @@ extension Role {
 }
 
 extension Problem {
-    /// The answer to a reply of the centre that is not the wanted one.
+    /// Makes the problem for a reply with which the configuration entity refuses a change.
     init(_ reply: CentreReply, missing: Problem, pointerPrefix: String = "") {
         switch reply {
         case .unknown: self = missing

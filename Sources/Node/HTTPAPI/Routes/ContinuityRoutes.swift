@@ -5,7 +5,7 @@ import Routing
 
 /// Customers who are being served, seen over all their interactions (CE05, reporting in real time).
 enum ContinuityRoutes {
-    /// Interactions looked at for one report.
+    /// The most interactions that one report examines.
     private static let reportLimit = 5_000
 
     static let routes = [
@@ -56,7 +56,7 @@ enum ContinuityRoutes {
 
     private static func missing(_ queue: String) -> Problem { .notFound("queue '\(queue.prefix(64))'") }
 
-    /// What sessions are counted by.
+    /// The key by which sessions are grouped.
     private struct Group: Hashable, Comparable {
         let type: String
         let state: String
@@ -96,7 +96,7 @@ enum ContinuityRoutes {
         return APIAnswer(200, ["items": .list(items), "complete": .flag(isWhole), "asOf": .time(services.now)])
     }
 
-    /// A page of a queue's sessions, and behind which one the next begins.
+    /// Returns a page of a queue's sessions, and the id after which the next page begins.
     private static func read(
         _ queue: QueueID, after: ConversationID?, limit: Int, _ request: APIRequest, _ services: APIServices
     ) async throws -> (sessions: [Seen], looked: Int, next: ConversationID?) {
@@ -104,7 +104,7 @@ enum ContinuityRoutes {
             after: after, limit: UInt32(clamping: limit))
         let centre = try await services.rules()
         let found = try await StatisticsReport.each(tickets) { ticket -> Seen? in
-            // One that has moved on since is seen in its new queue.
+            // A conversation that has moved since is listed in its new queue.
             guard let view = try await ConversationRoutes.view(ticket.ticket.conversation, services),
                 view.ended == nil, view.ticket == ticket.ticket.number,
                 request.principal.sees(division: view.work.division), let id = view.work.identification.customer,

@@ -5,9 +5,9 @@ import Routing
 
 /// The list of conversations, filtered.
 enum ConversationListRoute {
-    /// Conversations looked at for one page; the cursor goes on from there.
+    /// The most conversations that one page examines; its cursor continues from there.
     private static let scanLimit = 5_000
-    /// Conversations asked for at once.
+    /// The number of conversations that are read at once.
     private static let batch = 500
 
     static let route = Route(

@@ -3,9 +3,10 @@ import ContactCentre
 internal import JSONDocuments
 import Routing
 
-/// Work that somebody else than its queue gives to an agent, or that the agent picks.
+/// Manual assignment: a user gives work to an agent, or the agent picks it.
 extension ConversationRoutes {
-    /// What rings at somebody else goes on ringing, unless it is given away by force; the agent is waited for once that is over.
+    /// Unless the assignment is forced, an offer that rings at another agent continues. The work waits for the named
+    /// agent once that offer ends.
     static func assign(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         if let item = try await TypedItemActions(request, services) {
             return await item.answer(try await item.perform(.assign), asConversation: true)
@@ -20,7 +21,7 @@ extension ConversationRoutes {
         _ = try await services.agent(agent.key, for: request.principal)
         if request.body["force"]?.flag ?? false { return try await give(view, to: agent, .forced, request, services) }
         let live = try await services.live(agent)
-        // What waits for the agent already is a repetition's answer.
+        // If the work already waits for this agent, the request is a retry and succeeds.
         guard live.map({ $0.onQueue && !$0.notResponding }) ?? false || view.work.routing.targets.direct == agent else {
             throw Problem.conflict("The agent \(agent) is off queue, or does not respond")
         }
@@ -28,17 +29,18 @@ extension ConversationRoutes {
         return try await shown(text, request, services)
     }
 
-    /// The queue lets the first have it who is chosen; the agent has the last word about its room.
+    /// Assigns the ticket. The queue gives it to the first agent who is chosen, and the agent decides whether it has
+    /// capacity.
     static func give(
         _ view: ConversationView, to agent: AgentID, _ approach: Approach, _ request: APIRequest,
         _ services: APIServices
     ) async throws -> APIAnswer {
-        // A repetition means the ticket that the first request meant, wherever the conversation is by now.
+        // A retry refers to the ticket of the first request, wherever the conversation is by now.
         let reply = try await CallContext.$current.withValue(request.context(keyed: true)) {
             try await services.system.conversation(view.id).locate()
         }
         guard let (ticket, queue) = reply else { throw missing(view.id.key) }
-        // A ticket whose contact failed is in its line again.
+        // A ticket whose contact failed is back in its waiting list.
         let isOver = ticket.number != view.ticket
         let had =
             isOver && view.segments.contains { $0.id.ticket == ticket && $0.agent == agent && $0.connected != nil }
@@ -73,7 +75,7 @@ extension ConversationRoutes {
         if let owner = view.owner { throw Problem.conflict("\(owner) has it already") }
         let live = try await services.live(agent)
         let isThere = live.map { $0.isThere && $0.presence != .offline } ?? false
-        // Whoever asks for work is there.
+        // An agent who requests work itself is evidently connected.
         guard isThere || request.principal.agent == agent else {
             throw Problem.conflict("The agent \(agent) is not there")
         }

@@ -3,7 +3,7 @@ import Cluster
 internal import JSONDocuments
 import Routing
 
-/// Asking somebody while the customer is held, and contacts that never came about.
+/// Consults, during which the customer is on hold, and contacts that failed to connect.
 extension ConversationRoutes {
     private static let one = "\(Route.base)/conversations/{id}"
 

@@ -4,10 +4,10 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// What is written in a chat, a message thread, an email or a social post (decision 0033).
+/// The messages of a chat, a message thread, an email or a social post (decision 0033).
 extension ConversationRoutes {
     private static let transcript = "\(Route.base)/conversations/{id}/messages"
-    /// A page ends behind so much text.
+    /// A page ends after this many bytes of text.
     private static let pageBytes = 1 << 20
     /// How far back a choice can refer.
     private static let choiceSearchBudget = TranscriptReader.Budget(messages: 1_000, bytes: 4 << 20)
@@ -85,7 +85,8 @@ extension ConversationRoutes {
 }
 
 extension ConversationView {
-    /// The agent may know already that it has the customer: it has accepted to join, or the owner has let go.
+    /// Whether the agent may know before the conversation does that it has the customer: it has accepted to join, or
+    /// the owner is leaving.
     fileprivate func isAbout(toAdmit agent: AgentID) -> Bool {
         participants.contains { $0.agent == agent && ($0.role == .conference ? !$0.talks : isLeaving) }
     }

@@ -24,7 +24,8 @@ extension ConversationRoutes {
             ], handler: leave),
     ]
 
-    /// Who asks for itself is there at once; others are asked first. Nobody listens for somebody else.
+    /// A supervisor who adds itself joins at once; anyone else gets an offer first. Listening cannot be requested for
+    /// another user.
     private static func join(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let principal = request.principal
         let role = request.body["role"]?.text.flatMap(SegmentRole.init) ?? .conference

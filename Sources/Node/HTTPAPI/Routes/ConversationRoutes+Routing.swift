@@ -4,7 +4,7 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// Changing what a conversation asks, and giving it to somebody else.
+/// Changing a conversation's routing requirements, and transferring it.
 extension ConversationRoutes {
     static let routing: [Route] =
         [
@@ -51,7 +51,7 @@ extension ConversationRoutes {
 
     // MARK: change
 
-    /// Of a callback also its number and its time, which the schema keeps from other conversations.
+    /// Also changes a callback's number and time. The schema refuses those fields for other conversations.
     static func change(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         if let item = try await TypedItemActions(request, services) {
             return await item.answer(try await item.changeConversation(), asConversation: true)
@@ -65,7 +65,7 @@ extension ConversationRoutes {
         let number = request.body["number"]?.text.flatMap { text in
             settings.flatMap { callback.number(text, in: $0, &asked) }
         }
-        // Another queue has to allow the number, too, and to have no other callback to it.
+        // The new queue must also allow the number, and have no other callback to it.
         let carried = queue == nil || !before.isToBeCalled ? nil : before.work.callback?.number
         if number == nil, let carried, let settings { _ = callback.number(carried, "/queue", in: settings, &asked) }
         let change = ConversationChange(
@@ -83,7 +83,7 @@ extension ConversationRoutes {
         try await perform(on: before.id, request, services) { try await $0.change(change) }
         guard change.queue != nil || change.due != nil else { return try await shown(text, request, services) }
         return try await leave(before.id, watch, request, services) { view in
-            // An agent's accept came first: the queue keeps what it has given away.
+            // An agent's accept came first, so the conversation stays in its queue.
             guard let queue = change.queue, view.work.queue != queue, view.ended == nil else { return }
             throw Problem.conflict(
                 "An agent took it before it could leave its queue", state: "It stays there; other fields are changed")
@@ -116,8 +116,8 @@ extension ConversationRoutes {
         return try await leave(id, watch, request, services) { _ in }
     }
 
-    /// The number in international form: one of those that the queue lists as allowed. The centre pays for the call, so a
-    /// queue without such a list lets none go outside.
+    /// Returns the number in international form, if the queue lists it as allowed. The centre pays for the call, so a
+    /// queue without such a list allows no external transfer.
     private static func outside(
         _ text: String, _ asked: inout RoutingRequestBody, _ view: ConversationView, _ request: APIRequest,
         _ services: APIServices
@@ -154,7 +154,7 @@ extension ConversationRoutes {
 
     // MARK: both
 
-    /// This node's copy of the configuration, or the centre's where the copy lacks something that is named.
+    /// Returns the cached configuration, or the leader's if the cache lacks something that the body names.
     static func configuration(for body: JSONValue, _ services: APIServices) async throws -> CentreState {
         let copy = services.follower.current
         var asked = RoutingRequestBody(body, copy)
@@ -162,7 +162,7 @@ extension ConversationRoutes {
         return asked.problems.isEmpty ? copy : try await services.centre()
     }
 
-    /// - Returns: the reply, where it is no refusal.
+    /// - Returns: the reply, unless it is a refusal.
     @discardableResult
     static func perform(
         on id: ConversationID, _ request: APIRequest, _ services: APIServices,
@@ -205,8 +205,8 @@ extension ConversationRoutes {
         try await Problem.afterChange { APIAnswer(200, try await body(text, request, services).body) }
     }
 
-    /// Waits until the conversation stands in its next line.
-    /// - Parameter check: looks at what has become of it.
+    /// Waits until the conversation has entered its next queue.
+    /// - Parameter check: inspects the resulting state.
     static func leave(
         _ id: ConversationID, _ watch: EntityWatch, _ request: APIRequest, _ services: APIServices,
         _ check: (ConversationView) throws -> Void

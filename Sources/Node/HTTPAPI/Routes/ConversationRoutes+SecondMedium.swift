@@ -20,7 +20,7 @@ extension ConversationRoutes {
     static let interaction = Route.QueryParameter(
         name: "interaction", schema: .identifier, note: "The id of one of its interactions; needed while two are open.")
 
-    /// The kept answer of a repeated request: the first one did not mean the conversation's own interaction.
+    /// The cached reply to a retry, whose first request did not address the conversation's own interaction.
     struct Referral: Error {
         let interaction: ConversationID?
     }
@@ -33,7 +33,7 @@ extension ConversationRoutes {
         let id = ConversationID(NameForm.conversation.name(of: source))
         let media = request.body["mediaType"]?.text.flatMap { MediaType(name: $0) } ?? .voice
         let queue = request.body["queue"]?.text.map { QueueID($0) } ?? before.work.queue
-        // A repetition is answered whatever has become of the configuration.
+        // A retry gets its reply even if the configuration has changed since.
         if !before.added.contains(where: { $0.id == id }) {
             var asked = RoutingRequestBody(["queue": .text(queue.key)], try await services.centre())
             _ = asked.queue(for: media) { queue == before.work.queue || request.principal.sees(division: $0) }
@@ -64,8 +64,8 @@ extension ConversationRoutes {
         return last.isOpen(try await view(last.id, services), at: services.now) ? last.id : nil
     }
 
-    /// Does something to the interaction that the query names, else to the one that is open; 409 where two are.
-    /// - Parameter act: gets the request as one to that interaction, and its view where that has been read already.
+    /// Acts on the interaction that the query names, or else on the open one. Responds 409 if two are open.
+    /// - Parameter act: gets the request, readdressed to that interaction, and its view if that has been read already.
     static func onInteraction(
         _ request: APIRequest, _ services: APIServices,
         _ act: (APIRequest, ConversationView?) async throws -> APIAnswer
@@ -74,7 +74,7 @@ extension ConversationRoutes {
         guard let id = ConversationName.id(text), let first = try await view(id, services) else { throw missing(text) }
         let named = request.query[interaction.name].map { ConversationID($0) }
         if named == nil, first.added.isEmpty { return try await act(request, first) }
-        // Who may not see it learns nothing of its interactions.
+        // A caller who may not see the conversation learns nothing about its interactions.
         _ = try await body(text, request, services)
         if let named {
             guard named == id || first.added.contains(where: { $0.id == named }) else {
@@ -83,7 +83,8 @@ extension ConversationRoutes {
             return try await act(request.meaning(named), nil)
         }
         do {
-            // Both go to the conversation under one key, so that a repetition means what the first request meant.
+            // Both cases go to the conversation under one key, so that a retry addresses the same interaction as the
+            // first request.
             if let second = try await openAdded(to: first, services) {
                 let reply = try await CallContext.$current.withValue(request.context(keyed: true)) {
                     try await services.system.conversation(id).refer(to: first.ended == nil ? nil : second)
@@ -101,7 +102,7 @@ extension ConversationRoutes {
 }
 
 extension APIRequest {
-    /// The same request to one interaction. Its key has a scope of its own, since both entities may live in one shard.
+    /// Readdresses the request to one interaction. Its key gets its own scope, since both entities may be in one shard.
     fileprivate func meaning(_ interaction: ConversationID) -> APIRequest {
         var request = self
         request.parameters["id"] = interaction.key

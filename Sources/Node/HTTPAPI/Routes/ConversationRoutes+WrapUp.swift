@@ -30,7 +30,7 @@ extension ConversationRoutes {
         return try await perform(request, id, services) { try await $0.requestWrapUp(id, by: $1) }
     }
 
-    /// The segment of the path; without its content while its conversation has yet to hear of it.
+    /// Returns the segment that the path names. Its content is nil until the conversation has been notified of it.
     private static func segment(
         _ request: APIRequest, _ services: APIServices
     ) async throws -> (SegmentID, Segment?) {
@@ -69,7 +69,7 @@ extension ConversationRoutes {
         return APIAnswer(200, SegmentBody(after, services.follower.current).body)
     }
 
-    /// The queue where the segment was allows the code; a repetition is answered whatever has become of the queue.
+    /// Checks that the segment's queue allows the code. A retry succeeds even if the queue has changed since.
     private static func check(_ code: String, _ segment: Segment, _ services: APIServices) async throws {
         func allows(_ centre: CentreState) -> [String]? { centre.queues[segment.queue]?.document.wrapUpCodes }
         if segment.code == code || allows(services.follower.current)?.contains(code) == true { return }

@@ -56,7 +56,7 @@ enum ConversationRoutes {
         guard let id = ConversationName.id(text), let view = try await view(id, services) else { throw missing(text) }
         let body = try await body(of: view, services)
         if mayRead(body, request.principal) { return body }
-        // The queue's word may be under way to the conversation; who holds the work knows of it before.
+        // The queue's message to the conversation may be in flight; the assigned agent knows of the work earlier.
         guard let agent = request.principal.agent, let held = try await services.live(agent),
             held.slots.contains(where: { $0.ticket.conversation == id })
         else { throw missing(text) }
@@ -72,7 +72,7 @@ enum ConversationRoutes {
         try await services.system.conversation(id).view()
     }
 
-    /// Reads the live ticket. Where it is gone, its conversation may have moved on meanwhile: read that once more.
+    /// Reads the live ticket. If it is gone, the conversation may have moved meanwhile, and is read again.
     static func body(of view: ConversationView, _ services: APIServices) async throws -> ConversationBody {
         let current = try await services.system.withTicket(view)
         return ConversationBody(current.view, live: current.ticket, services)
@@ -106,14 +106,14 @@ enum ConversationRoutes {
         }
     }
 
-    /// As long as nothing is in its way: a look at the conversation, its command, and a look when word of the end came.
+    /// In the normal case this takes three calls: a read, the command, and another read after the end event.
     static func finish(
         _ request: APIRequest, _ services: APIServices, by agent: AgentID?, seen: ConversationView? = nil,
         _ operation: (Conversation) async throws -> ConversationReply
     ) async throws -> APIAnswer {
         let text = request.parameter("id")
         guard let id = ConversationName.id(text) else { throw missing(text) }
-        // Before the command, so that its end cannot come unheard.
+        // Subscribe before the command, so that the end event cannot be missed.
         let watch = EntityWatch(id.entity, services)
         defer { watch.end() }
         try await awaitConnection(of: agent, id, request, services, watch, seen: seen)
@@ -126,7 +126,7 @@ enum ConversationRoutes {
         case .alreadyConnected: throw Problem.conflict("An agent is connected: end the conversation instead")
         case .alreadyEnded: throw Problem.conflict("The conversation has ended already")
         case .notOwner: throw Problem.forbidden("Only the agent who is connected may end it")
-        // Hanging up is what the customer was to do.
+        // The customer has requested a callback, and is expected to hang up.
         case .isCallback: return try await shown(text, request, services)
         case .referred(let other): throw Referral(interaction: other)
         case .created, .view, .unknownSegment, .segmentOpen, .notConnected, .leaving, .agentOffQueue, .handledOtherwise,
@@ -134,7 +134,7 @@ enum ConversationRoutes {
             .notWritten, .leased, .leaseLost, .delivery:
             throw Problem.failure()
         }
-        // The queue's word that the ticket is out of its line takes a moment.
+        // The queue's confirmation that it has removed the ticket takes a moment.
         let commanded = ContinuousClock.now
         return try await Problem.afterChange {
             while try await watch.next(since: commanded) {
@@ -147,9 +147,10 @@ enum ConversationRoutes {
         }
     }
 
-    /// Checks that the principal sees the conversation, and waits until the conversation knows its agent: who was told that
-    /// the accept holds may be faster than the queue's word to it, above all while one of the two has no leader.
-    /// - Parameter seen: stands for the first look, where the caller has just had one.
+    /// Checks that the principal sees the conversation, and waits until the conversation knows its agent. An agent
+    /// whose accept has succeeded can be faster than the queue's message to the conversation, especially while either
+    /// has no leader.
+    /// - Parameter seen: replaces the first read, if the caller has just read the conversation.
     static func awaitConnection(
         of agent: AgentID?, _ id: ConversationID, _ request: APIRequest, _ services: APIServices, _ watch: EntityWatch,
         seen: ConversationView? = nil
@@ -164,7 +165,7 @@ enum ConversationRoutes {
             }
             let found = try await body(id.key, request, services)
             guard let agent, found.isBeingConnected(to: agent) else { return }
-            // The look itself may have taken long, as while a shard has no leader: the waits begin behind it.
+            // The read itself can take long, as while a shard has no leader, so the timeout starts after it.
             looked = looked ?? .now
         } while try await watch.next(since: looked ?? .now)
         throw Problem.notExecuted("The conversation has yet to hear that you are connected")

@@ -2,7 +2,8 @@ import ContactCentre
 internal import JSONDocuments
 import Routing
 
-/// The customer of a conversation. Agents have no access to `/customers`: they reach customers only through these routes.
+/// The customer of a conversation. Agents have no access to `/customers`: they reach customers only through these
+/// routes.
 extension CustomerRoutes {
     private static let conversation = "\(Route.base)/conversations/{id}"
 

@@ -6,12 +6,12 @@ import Primitives
 import Routing
 import RuleDocuments
 
-/// What the law asks: to tell a customer everything, and to forget it (GDPR, articles 15 and 17).
+/// A customer's rights of access and of erasure (GDPR, articles 15 and 17).
 extension CustomerRoutes {
     static let officers: [Role] = [.admin, .compliance]
     private static let reportedMessages = TranscriptReader.Budget(messages: 10_000, bytes: 16 << 20)
     private static let reportedAccesses = 1_000
-    /// How long an answer waits for entities to forget; the driver looks for work once a second.
+    /// How long a response waits for the erasure to finish. The driver looks for work once a second.
     private static let erasureTimeout = TimeSpan.seconds(3)
     private static let erasurePollInterval = Duration.milliseconds(100)
 
@@ -62,8 +62,8 @@ extension CustomerRoutes {
             "Location", "\(Route.base)/cluster/operations/\(Erasure.name(of: erasure.number))")
     }
 
-    /// Waits until the customer is gone, so that whoever reads next finds nobody; not for conversations that go on.
-    /// The wish is committed, so no failure here is one of the request.
+    /// Waits until the customer is erased, so that the next read does not find it. It does not wait for open
+    /// conversations. The erasure request is already committed, so a failure here does not fail the HTTP request.
     private static func progress(of asked: Erasure, _ services: APIServices) async -> JSONValue {
         let end = services.realNow + erasureTimeout
         var erasure = asked
@@ -80,7 +80,7 @@ extension CustomerRoutes {
         return view(erasure, in: found)
     }
 
-    /// The operation of this name; nil for names of others.
+    /// Returns the erasure operation with this name; nil for the name of another kind of operation.
     static func erasure(_ name: String, _ services: APIServices) async throws -> JSONValue? {
         guard let number = Erasure.number(named: name) else { return nil }
         let reply = try await services.system.erasures.find(number)

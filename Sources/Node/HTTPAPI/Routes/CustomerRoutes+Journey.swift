@@ -4,10 +4,10 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// What happened with customers: read page by page, and told by whoever knows of more than conversations.
+/// Customer journeys: read page by page, and extended by integrations with events from outside conversations.
 extension CustomerRoutes {
     private static let path = "\(one)/journey"
-    /// Events of which a page is chosen: with a filter that few pass it may be shorter than asked for.
+    /// The most events that one page examines. With a selective filter, the page may be shorter than requested.
     private static let searched = 2_000
 
     static let journeyQuery =
@@ -45,7 +45,7 @@ extension CustomerRoutes {
 
     private static func read(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let began = services.now
-        // Also says that the leader of its shard leads still.
+        // This read also confirms that the shard's leader is still the leader.
         let asked = try await find(request.parameter("id"), request, services)
         let group = asked.merged.isEmpty ? nil : try await CustomerGroup(of: asked.id, services.system)
         let page = try await journey(

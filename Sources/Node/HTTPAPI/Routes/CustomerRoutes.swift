@@ -4,7 +4,7 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// Customers: by what they are known, and what is known of them (CE05).
+/// Customers, with their identifiers and profiles (CE05).
 enum CustomerRoutes {
     private static let all = "\(Route.base)/customers"
     static let one = "\(all)/{id}"
@@ -44,7 +44,7 @@ enum CustomerRoutes {
             answers: [.init(status: 200, note: "As it is now.", schema: .customerView)]
         ) { request, services in
             let view = try await find(request.parameter("id"), request, services)
-            // One that is merged is told alone; whoever stands for all, with them.
+            // A merged record is returned alone; the primary record is returned together with those merged into it.
             let isAlone = view.merged.isEmpty || request.query["merged"] == "false"
             let group = isAlone ? nil : try await CustomerGroup(of: view.id, services.system)
             try await services.accesses.note(.read, of: (group?.members ?? [view]).map(\.id), by: request, services)
@@ -81,7 +81,7 @@ enum CustomerRoutes {
         let view = try await CallContext.$current.withValue(request.context(keyed: true)) {
             try await services.system.customer(id).create(profile, identifiers: identifiers)
         }
-        // A late repetition is told what others have added since.
+        // A late retry returns data that others have added since, so it is authorized and audited as a read.
         if view.revision > 1 || !view.history.events.isEmpty {
             _ = try await find(id.key, request, services)
             try await services.accesses.note(.read, of: [id], by: request, services)
@@ -221,7 +221,7 @@ enum CustomerRoutes {
     private static func change(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let text = request.parameter("id")
         let country = try await services.rules().country()
-        // Read again where somebody else was faster, unless the request says what it was to replace.
+        // Read again after a concurrent write, unless the request names the version that it replaces.
         for attempt in 0..<changeTries {
             let before = try await find(text, request, services)
             _ = try request.expectedVersion(current: before.revision)
@@ -264,7 +264,7 @@ enum CustomerRoutes {
         case .crowded: throw Problem.conflict("\(CustomerState.mergedLimit) customers are merged into \(view.id)")
         case .unknown, .done, .changedMeanwhile, .copy: throw missing(text)
         }
-        // The word to the other one takes a moment.
+        // The message to the other customer takes a moment.
         for pause in APIServices.pauses {
             if (try await services.system.customer(other.id).view()?.primary == view.id) == isMerge { break }
             try await Task.sleep(for: pause)

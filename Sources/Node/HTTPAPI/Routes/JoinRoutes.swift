@@ -3,9 +3,9 @@ internal import JSONDocuments
 import Primitives
 import SecureTransport
 
-/// Who may become a node of the cluster: tokens, and what a member has to be able to read.
+/// Admission of nodes to the cluster: join tokens, and the formats that a member must be able to read.
 enum JoinRoutes {
-    /// How long a token holds, in seconds.
+    /// The lifetime of a token, in seconds.
     private static let standardLife: Int64 = 3_600
     private static let longestLife: Int64 = 7 * 86_400
 

@@ -66,7 +66,8 @@ enum LeaseRoutes {
         let queue = asked.queue(for: view.work.media, where: request.principal.sees)
         let change = ConversationChange(
             priority: asked.priority, skills: asked.skills(), attributes: asked.attributes, queue: queue)
-        // After the release, a retry gets its cached reply and any other command is refused, whatever the configuration.
+        // After the release, a retry gets its cached reply and any other command is refused, whatever the
+        // configuration.
         if view.work.lease?.claim != claim || view.work.isLeased { try asked.check() }
         let division: String? = queue.flatMap { centre.queues[$0]?.document.division }
         let action: LeaseAction =

@@ -5,7 +5,7 @@ import RuleDocuments
 
 /// Which agents are members of a queue.
 enum MemberRoutes {
-    /// A change of one member is tried again so often when another write came between.
+    /// How often a change of one member is tried if other writes interfere.
     private static let attempts = 5
 
     private static let list = "\(Route.base)/queues/{id}/members"
@@ -124,7 +124,7 @@ enum MemberRoutes {
         return .noContent
     }
 
-    /// Writes the list that `edit` makes of the present one.
+    /// Replaces the current list with the result of `edit`.
     private static func change(
         _ request: APIRequest, _ services: APIServices,
         edit: (CentreState, [Membership]) throws(Problem) -> [Membership]

@@ -14,7 +14,7 @@ struct Paging {
         after = request.query["cursor"]
     }
 
-    /// The page of all ids in order, each made an item.
+    /// Returns the requested page of the sorted ids, each converted to an item.
     func page(_ sorted: [String], at now: Instant, item: (String) -> JSONValue?) -> JSONValue {
         let rest = sorted.drop { id in after.map { id <= $0 } ?? false }
         let page = rest.prefix(limit)

@@ -2,7 +2,7 @@ import Cluster
 internal import JSONDocuments
 import Primitives
 
-/// Moving shards and emptying nodes: each wish goes to the registry of the cluster, which does it step by step.
+/// Moving shards and draining nodes. Each request goes to the cluster's registry, which carries it out step by step.
 enum PlacementRoutes {
     private static let begun = Route.Answer(
         status: 202, note: "It has begun; Location says where its progress is.", schema: .operation)
@@ -118,7 +118,8 @@ enum PlacementRoutes {
             200, ["asOf": .time(services.now), "moves": .integer(Int64(steps.count)), "steps": .list(steps.map(step))])
     }
 
-    /// Bytes of each shard, as its leader or else whoever keeps most of it says; none unless all are known.
+    /// Returns each shard's size in bytes, as reported by its leader or else by its largest replica. Empty unless all
+    /// are known.
     private static func sizes(_ node: ClusterNode) async -> [UInt64] {
         let reports = await ShardRoutes.reports(node).values
         let sizes = (0..<node.map.shardCount).compactMap { number -> UInt64? in
@@ -156,7 +157,7 @@ enum PlacementRoutes {
         return .noContent
     }
 
-    /// What the registry answers; a refusal is a problem that says what to do.
+    /// Returns the registry's reply. A refusal becomes a problem that says what to do.
     static func ask(
         _ command: ClusterCommand, _ request: APIRequest, _ services: APIServices
     ) async throws -> ClusterReply {

@@ -3,7 +3,7 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// What waits in a queue now.
+/// The current waiting list of a queue.
 enum QueueRoutes {
     static let routes = [
         Route(
@@ -25,7 +25,7 @@ enum QueueRoutes {
             handler: fairness),
     ]
 
-    /// The first of a line whose priorities are looked at: as many as a queue tells.
+    /// How many tickets at the head of a waiting list are examined for their priorities: the most that a queue returns.
     private static let consideredLimit: UInt32 = 500
 
     /// The bound of routing-semantics 1: `secondsPerPriorityPoint × (p_max − p)`.

@@ -4,7 +4,7 @@ import Primitives
 import Routing
 import RuleDocuments
 
-/// Schedules, and the lines at which customers come in.
+/// Schedules, and the service lines through which customers arrive.
 enum ServiceLineRoutes {
     static let schedules = ConfigurationKind(
         plural: "schedules", singular: "schedule", ScheduleDocument.json,

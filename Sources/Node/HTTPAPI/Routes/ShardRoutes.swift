@@ -2,7 +2,7 @@ import Cluster
 internal import JSONDocuments
 import Primitives
 
-/// The shards of the cluster: who keeps them, who leads them, how far each replica is.
+/// The shards of the cluster: their replicas, their leaders, and each replica's progress.
 enum ShardRoutes {
     static let routes: [Route] = [
         Route(
@@ -25,7 +25,7 @@ enum ShardRoutes {
             ], handler: transfer),
     ]
 
-    /// How long, and after which pause, the new leader is looked for.
+    /// The timeout and the interval of polling for the new leader.
     private static let leaderTimeout = TimeSpan.seconds(2)
     private static let pause = Duration.milliseconds(20)
 
@@ -44,7 +44,7 @@ enum ShardRoutes {
             let leader = known.values.compactMap(\.self).filter { $0.role == .leader }.max { $0.term < $1.term }
             let voters = leader?.nodes ?? map.replicas(of: shard).filter { map.votes($0, in: shard) }
             let nodes = voters + map.replicas(of: shard).filter { !voters.contains($0) && !map.votes($0, in: shard) }
-            // A leader that does not answer here is known by its followers.
+            // If the leader does not respond, its followers still name it.
             let newest = known.values.compactMap(\.self).max { $0.term < $1.term }
             let led = leader.flatMap { leading in known.first { $0.value == leading }?.key } ?? newest?.leader
             if let wanted = request.query["node"], !nodes.contains(NodeID(wanted)) { return nil }
@@ -65,7 +65,7 @@ enum ShardRoutes {
             ])
     }
 
-    /// What the nodes that answer know, by node and shard.
+    /// Returns the reports of the nodes that respond, by node and shard.
     static func reports(_ node: ClusterNode) async -> [NodeID: [ShardID: ShardReport]] {
         await withTaskGroup(of: (NodeID, [ShardReport])?.self) { group in
             for peer in node.map.nodes {
@@ -79,7 +79,7 @@ enum ShardRoutes {
         }
     }
 
-    /// A replica by its own word, or else by its leader's.
+    /// Describes a replica from its own report, or else from its leader's.
     private static func replica(
         _ node: NodeID, votes: Bool, _ own: ShardReport?, _ leader: ShardReport?
     ) -> JSONValue {
@@ -117,7 +117,7 @@ enum ShardRoutes {
         guard let leader = await leader(of: shard, asking: heir, node) ?? node.leader(of: shard) else {
             throw Problem.notExecuted("Shard \(number) has no leader at the moment")
         }
-        // It is to stay there.
+        // Make it the preferred leader, so that the leadership stays there.
         _ = try await PlacementRoutes.ask(.prefer(shard, heir), request, services)
         if leader != heir {
             guard try await Problem.afterChange({ try await node.transfer(shard, from: leader, to: heir) }) else {
@@ -132,7 +132,8 @@ enum ShardRoutes {
         return APIAnswer(200, ["shard": .integer(Int64(number)), "leader": .text(heir.name)])
     }
 
-    /// A node without a replica only guesses, and learns better only from a call that is refused: it asks one that has a replica.
+    /// Returns a shard's leader. A node without a replica only has a guess, which only a refused call corrects, so it
+    /// queries a node that has one.
     private static func leader(of shard: ShardID, asking host: NodeID, _ node: ClusterNode) async -> NodeID? {
         if node.map.hosts(node.id, shard) { return node.leader(of: shard) }
         return try? await node.shardReports(of: host).first { $0.shard == shard }?.leader

@@ -2,14 +2,14 @@ import ContactCentre
 import Primitives
 import Routing
 
-/// A question about figures, and the lines that answer it.
+/// A statistics query and the rows of its result.
 struct StatisticsReport {
-    /// What a line may be about beside its queue and medium. An interaction has several skills, so they cannot be crossed.
+    /// A row's dimension besides queue and medium. These cannot be combined, because an interaction has several skills.
     enum Subject: String {
         case agent, skill, wrapUpCode, serviceLine
     }
 
-    /// The form of `groupBy`.
+    /// The pattern of `groupBy`.
     static let groupPattern = "^((queue|media),)*(queue|media|agent|skill|wrapUpCode|serviceLine)(,(queue|media))*$"
 
     let (from, to): (Instant, Instant)
@@ -19,9 +19,9 @@ struct StatisticsReport {
     private let isOfOneQueue: Bool
     private var lines: [String: StatisticsBody.Line] = [:]
 
-    /// Entities asked at once.
+    /// The number of entities that are queried concurrently.
     private static let readsAtOnce = 16
-    /// Agents asked for one answer.
+    /// The most agents that one report queries.
     static let agentLimit = 1_000
 
     init(_ request: APIRequest, now: Instant) throws {
@@ -48,7 +48,7 @@ struct StatisticsReport {
 
     var items: [StatisticsBody.Line] { lines.sorted { $0.key < $1.key }.map(\.value) }
 
-    /// Adds what queues have counted.
+    /// Adds the counts of these queues.
     mutating func ask(_ queues: [QueueID: QueueSettings], _ services: APIServices) async throws {
         let figures = try await Self.each(queues.keys.sorted()) { id in
             try await services.system.queue(id).statistics()
@@ -67,7 +67,7 @@ struct StatisticsReport {
         }
     }
 
-    /// Adds what agents have counted of these queues.
+    /// Adds the agents' counts for these queues.
     mutating func ask(_ agents: [AgentID], of queues: [QueueID: QueueSettings], _ services: APIServices) async throws {
         let figures = try await Self.each(agents) { id in
             try await services.system.agent(id).statistics()
@@ -78,7 +78,7 @@ struct StatisticsReport {
                     let queue = QueueID(key.name)
                     if let settings = queues[queue] { add(counts, settings, queue, key.media, id.key) }
                 }
-                // The agent's time is not that of one queue or medium.
+                // An agent's time cannot be attributed to one queue or medium.
                 if !byQueue, !byMedia, !isOfOneQueue {
                     change(nil, nil, id.key) {
                         $0.staffed = $0.staffed + part.staffed
@@ -116,7 +116,7 @@ struct StatisticsReport {
         change(&lines[key, default: StatisticsBody.Line(queue: queue, media: media, subject: subject, name: name)])
     }
 
-    /// Asks many at once, but not all.
+    /// Queries the entities with bounded concurrency.
     static func each<ID: Sendable, Figures: Sendable>(
         _ ids: [ID], _ ask: @escaping @Sendable (ID) async throws -> Figures
     ) async throws -> [(ID, Figures)] {

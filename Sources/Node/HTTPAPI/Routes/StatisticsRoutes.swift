@@ -3,7 +3,7 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// Figures of queues and agents, and what can be said of a wait.
+/// Statistics of queues and agents, and wait estimates.
 enum StatisticsRoutes {
     static let routes = [
         Route(

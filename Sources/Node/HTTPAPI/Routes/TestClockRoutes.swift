@@ -92,8 +92,8 @@ struct TestClockRoutes {
 
     /// Registers this node's sessions and waits until pending messages are processed, through an election if need be.
     ///
-    /// Sessions are not replicated. A new leader would learn of them only at their next heartbeat, and a jump before that
-    /// would disconnect their agents.
+    /// Sessions are not replicated. A new leader would learn of them only at their next heartbeat, and a jump before
+    /// that would disconnect their agents.
     private static func settle(_ services: APIServices) async throws {
         let end = ContinuousClock.now + timeout
         func wait() async throws {

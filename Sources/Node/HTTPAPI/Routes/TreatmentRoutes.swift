@@ -1,7 +1,7 @@
 import Routing
 import RuleDocuments
 
-/// How customers are treated of whom something is known (CE05).
+/// Treatments: routing rules that depend on what is known about a customer (CE05).
 enum TreatmentRoutes {
     static let treatments = ConfigurationKind(
         plural: "treatments", singular: "treatment", Treatment.json,

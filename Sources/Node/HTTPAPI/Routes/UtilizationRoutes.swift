@@ -3,7 +3,7 @@ import Primitives
 import Routing
 import RuleDocuments
 
-/// What holds for every agent whose own utilization does not say otherwise.
+/// The default utilization, which applies wherever an agent's own does not override it.
 enum UtilizationRoutes {
     private static let path = "\(Route.base)/utilization"
 

@@ -51,7 +51,8 @@ struct RuleCall {
         try await editor.document(name == "draft" ? record().draft.content : version(name).revision.content, of: id)
     }
 
-    /// Checks the caller's divisions and the request's preconditions before a change, and returns the record's division.
+    /// Checks the caller's divisions and the request's preconditions before a change, and returns the record's
+    /// division.
     func authorizeChange() throws(Problem) -> String {
         let division = try record().division
         try request.principal.requireManaging("The \(title)", in: division)

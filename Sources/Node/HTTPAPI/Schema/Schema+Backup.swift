@@ -1,6 +1,6 @@
 package import JSONDocuments
 
-/// What backups are made of.
+/// The bodies of backups.
 extension Schema {
     private static let content = Schema.text(0...1_048_576, "^[A-Za-z0-9_-]*$")
     private static let storageFormat = Schema.integer(23...Int64(UInt32.max))
@@ -18,7 +18,7 @@ extension Schema {
         .optional("format", storageFormat, "The storage format of the content; 23 if absent."),
     ]
 
-    /// A page of one cluster: keys of another one are of no use.
+    /// A page of a backup. It names its cluster, because another cluster's keys are useless for it.
     static func backup(_ name: String, _ item: Schema, _ more: Field...) -> Schema {
         .object(
             name,
@@ -32,11 +32,11 @@ extension Schema {
             ] + more)
     }
 
-    /// Names one reading of all keys.
+    /// Identifies one complete read of the keys.
     static let lastErasure = Schema.integer(0...Int64.max)
 
     package static let backupRecord = Schema.object("BackupRecord", recordFields)
-    /// A record with the keys that are kept apart.
+    /// A record together with its keys, which a backup stores separately.
     package static let restoredRecord = Schema.object(
         "RestoredRecord",
         recordFields + [

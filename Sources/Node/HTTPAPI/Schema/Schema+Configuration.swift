@@ -40,7 +40,7 @@ extension Schema {
     static let memberList = Schema.object(
         "QueueMemberListInput", [.required("items", .list(member, 0...5_000, unique: "agent"))])
 
-    /// Twice: the form of the answer, and the bare list.
+    /// Accepts two shapes: that of the response, and the bare list.
     static let members = Schema.named(
         "QueueMembersInput",
         .either([

@@ -32,7 +32,7 @@ extension Schema {
             .required("queueOrder", .integer(Int64.min...Int64.max), "Of that queue among the agent's."),
         ])
 
-    /// What time has done to a wait.
+    /// The changes that a ticket has gone through while waiting.
     private static let course: [Field] = [
         .optional("firstSince", .time, "Since when it stands first in its line."),
         .optional("ringSince", .time, "When the ring opened."),

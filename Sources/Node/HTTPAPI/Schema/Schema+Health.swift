@@ -1,7 +1,7 @@
 internal import Cluster
 package import JSONDocuments
 
-/// How nodes are.
+/// The health of nodes.
 extension Schema {
     private static let milliseconds = Schema.number(0...Double.greatestFiniteMagnitude, step: nil)
 

@@ -25,7 +25,7 @@ extension Schema {
             .optional("number", .text(1...64)),
         ])
 
-    /// One level more than there may be, which is then refused by name.
+    /// Allows one level more than the limit, so that the validation can refuse it with a specific error.
     static func menu(_ levels: Int = MenuOption.levelLimit + 1) -> Schema {
         let option: [Field] = [
             .required("digit", .integer(1...9)), .required("name", name),

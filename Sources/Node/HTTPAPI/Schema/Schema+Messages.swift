@@ -1,9 +1,9 @@
 package import JSONDocuments
 import Routing
 
-/// What is written in conversations.
+/// The messages of conversations.
 extension Schema {
-    /// Others could run something in the browser of whoever clicks.
+    /// Other schemes could run code in the browser of a user who clicks the link.
     static let attachmentAddress = "^https://[!-~]+$"
 
     private static let sender = Schema.choice(["customer", "agent", "system"])

@@ -1,7 +1,7 @@
 internal import JSONDocuments
 import Routing
 
-/// How a queue's interactions find their agents.
+/// A queue's routing rules.
 extension Schema {
     private static let seconds = Schema.number(0...259_200, step: 0.001)
     private static let names = Schema.list(.identifier, 0...100, unique: "")

@@ -1,7 +1,7 @@
 internal import JSONDocuments
 import Routing
 
-/// The bodies of what happens at run time.
+/// The bodies of run-time requests.
 extension Schema {
     static let presence = Schema.object(
         "PresenceInput",
@@ -25,7 +25,7 @@ extension Schema {
             .optional("source", .text(1...200), "Where the customer said so."),
         ])
 
-    /// What is known of a customer; each list has all of its kind.
+    /// A customer's profile. Each list holds all identifiers of its kind.
     static let customer = Schema.object(
         "CustomerInput",
         [

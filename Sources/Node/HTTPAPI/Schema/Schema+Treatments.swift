@@ -2,7 +2,7 @@ package import JSONDocuments
 import Routing
 import RuleDocuments
 
-/// Treatments of customers, and what is kept of them (CE05).
+/// Treatments of customers, and the retention of their events (CE05).
 extension Schema {
     static let eventType = EventType.json.input(id: "May repeat the id of the path, which is the type.")
     package static let eventTypeView = viewed("EventType", eventType)

@@ -2,7 +2,7 @@ package import JSONDocuments
 import Routing
 import RuleDocuments
 
-/// The bodies of answers.
+/// The bodies of responses.
 extension Schema {
     static let fieldProblem = Schema.object(
         "FieldProblem", [.required("pointer", anyText), .required("detail", anyText)])
@@ -244,7 +244,7 @@ extension Schema {
             .optional("conversation", anyText), .required("attributes", .anything),
         ])
 
-    /// What goes with an offer.
+    /// The customer context of an offer.
     static let offerContext = Schema.object(
         "OfferCustomer",
         [
@@ -295,7 +295,7 @@ extension Schema {
             .optional("agent", anyText),
         ])
 
-    /// One line of a batch's answer.
+    /// One line of a batch's response.
     static func result(_ name: String, _ item: [Schema.Field] = []) -> Schema {
         .object(
             name,

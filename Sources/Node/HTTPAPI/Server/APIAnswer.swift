@@ -1,7 +1,7 @@
 import HummingbirdCore
 internal import JSONDocuments
 
-/// What a route answers.
+/// The response of a route.
 struct APIAnswer: Sendable {
     enum Content: Sendable {
         case none

@@ -4,7 +4,7 @@ internal import JSONDocuments
 import Primitives
 import Cryptography
 
-/// A request that has passed its checks: who asks, for what, with which body.
+/// A request that has passed validation, with its caller, target and body.
 struct APIRequest: Sendable {
     let method: String
     /// As it was sent, percent-encoding included.
@@ -19,21 +19,21 @@ struct APIRequest: Sendable {
     let ifMatch: String?
     let ifNoneMatch: String?
     let lastEventID: String?
-    /// What calls carry: nothing unless the caller wants the request to be traced.
+    /// The trace context of its calls; empty unless the caller wants the request to be traced.
     let trace: TraceContext
-    /// The transport, for answers that go on for long.
+    /// The connection, for long-lived responses.
     let connection: Connection
 
-    /// What a long answer needs of the request's connection.
+    /// The parts of a request's connection that a long-lived response needs.
     struct Connection: Sendable {
         let requestBody: RequestBody
         let peerAddress: @Sendable () -> String?
         let close: @Sendable () -> Void
-        /// Calls back when the connection is closed; at once when it is already.
+        /// Calls back when the connection closes, or at once if it is closed already.
         let onClose: @Sendable (@escaping @Sendable () -> Void) -> Void
     }
 
-    /// A name of the path's template; the route table makes sure that it is there.
+    /// Returns a parameter of the path template. The route table guarantees that it exists.
     func parameter(_ name: String) -> String { parameters[name] ?? "" }
 
     /// A time in the query, if it has one of this name.
@@ -45,10 +45,10 @@ struct APIRequest: Sendable {
         return time
     }
 
-    /// The context of the call that this request amounts to.
+    /// Returns the context of the actor call that this request makes.
     func context(keyed: Bool) -> CallContext {
         let key = idempotencyKey.map {
-            // A client may have put anything into it, and it is kept for a day.
+            // The key is hashed: a client may have put anything into it, and it is stored for a day.
             RequestKey(
                 scope: Base64URL.encode(Digest.of("\(principal.subject) \(method) \(path) \($0)")), body: bodyHash)
         }

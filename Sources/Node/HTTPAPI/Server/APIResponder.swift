@@ -7,9 +7,10 @@ import NIOCore
 import NIOHTTP1
 import Primitives
 
-/// Takes a request through its checks to its route, and makes a response of whatever comes back.
+/// Validates a request, passes it to its route, and turns the result or error into a response.
 ///
-/// Order of the checks: path, method, token, role, rate limit, `Accept`, query, headers, size, type and form of the body, fields.
+/// Order of the checks: path, method, token, role, rate limit, `Accept`, query, headers, size, type and form of the
+/// body, fields.
 struct APIResponder {
     /// Bytes of a request body.
     static let bodyLimit = 1 << 20
@@ -37,12 +38,12 @@ struct APIResponder {
         self.services = services
     }
 
-    /// - Throws: where the response cannot be written whole; the connection is closed then.
+    /// - Throws: if the response cannot be written completely. The connection is then closed.
     func respond(to request: Request, through writer: consuming ResponseWriter, on channel: any Channel) async throws {
         var response = await response(to: request, on: channel)
         policy.addCORSHeaders(for: request.head, to: &response.headers)
         do { try await writer.write(response: response.head, body: response.body) } catch is HTTPParserError {
-            // The server would answer this one with a second response.
+            // The server would handle this error by sending a second response.
             throw ChannelError.inputClosed
         }
     }
@@ -79,7 +80,7 @@ struct APIResponder {
         return target.utf8.contains(UInt8(ascii: "?")) ? target.prefix { $0 != "?" } : target[...]
     }
 
-    /// A request whose route is known and whose client may take it.
+    /// A request whose route is known and whose client may use it.
     private struct Admitted {
         let route: Route
         let target: RequestTarget
@@ -264,6 +265,6 @@ struct APIResponder {
 }
 
 extension HTTPFields {
-    /// A field by its name, in any case of letters.
+    /// Returns a header field by its name, ignoring case.
     fileprivate func value(_ name: HTTPField.Name?) -> String? { name.flatMap { self[$0] } }
 }

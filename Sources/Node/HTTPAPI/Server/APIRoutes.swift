@@ -33,7 +33,7 @@ package enum APIRoutes {
         return parts.flatMap(\.self).map(InterventionRoutes.audited)
     }()
 
-    /// What the table says of one route, for comparison with the OpenAPI document.
+    /// The route table's summary of one route, for comparison with the OpenAPI document.
     package struct Summary: Sendable, Hashable {
         package let method: String
         package let template: String

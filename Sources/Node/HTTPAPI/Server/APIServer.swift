@@ -9,12 +9,13 @@ public import Cryptography
 public import ServiceLifecycle
 import Synchronization
 
-/// The HTTP API of one node (`/api/v1`): any node answers any request.
+/// The HTTP API of one node (`/api/v1`). Any node serves any request.
 ///
-/// A service: ``run()`` listens until a graceful shutdown. That closes the listener, serves the connections that stand
-/// until the node has handed over what it leads, ends event streams, lets requests under way finish, and closes. With a TLS context it speaks HTTPS only.
+/// ``run()`` listens until a graceful shutdown. The shutdown closes the listener, serves open connections until the
+/// node has handed over its leaderships, ends event streams, and lets requests in flight finish. With a TLS context,
+/// the server speaks only HTTPS.
 public struct APIServer: Service {
-    /// What a server is told at its start.
+    /// The server's configuration.
     public struct Settings: Sendable {
         /// A host name or address to listen at.
         public var host: String
@@ -26,11 +27,11 @@ public struct APIServer: Service {
         public var connectionLimit: Int
         /// The version of the program, as `/cluster` and the OpenAPI document show it.
         public var version: String
-        /// What is known of a time zone by its IANA name.
+        /// Looks up a time zone by its IANA name.
         public var zones: @Sendable (String) -> ZoneOffsets?
-        /// From the first byte of a request to that of its answer; then the connection is closed.
+        /// The time limit from a request's first byte to its response's first byte. After it, the connection is closed.
         public var requestLimit = TimeAmount.seconds(60)
-        /// The age up to which journeys are certain to be whole.
+        /// The age up to which journeys are guaranteed to be complete.
         public var journeyAge: TimeSpan
         private(set) var policy = APIPolicy()
         /// Logs every request whose `traceparent` is sampled, not only those that ask for it in `tracestate`.
@@ -56,13 +57,14 @@ public struct APIServer: Service {
         }
     }
 
-    /// A comment goes to each event stream so often; a reader that has not taken the last one is cut off.
+    /// The interval of the heartbeat comments in event streams. A reader that has not consumed the previous one is
+    /// disconnected.
     public static let heartbeat = TimeAmount.seconds(15)
     /// The roles that a token can have.
     public static let roleNames: [String] = Role.allCases.map(\.rawValue)
-    /// A connection without a request for so long is closed.
+    /// A connection that has no request for this long is closed.
     public static let idleTimeout = TimeAmount.seconds(120)
-    /// How long a node that stops, and has handed over, waits for clients to leave before it closes what is idle.
+    /// How long a stopping node waits for clients to leave, after its handover, before it closes idle connections.
     public static let drainTimeout = Duration.seconds(4)
 
     private let settings: Settings
@@ -78,10 +80,10 @@ public struct APIServer: Service {
     ///   - system: the node that calls go through; started before ``run()``.
     ///   - follower: this node's copy of the configuration.
     ///   - tokens: checks bearer tokens.
-    ///   - group: event loops for the connections; stays the caller's.
+    ///   - group: the event loops for the connections. The caller still owns it.
     ///   - executor: runs the tasks of a loop's connections on that loop, and lets it get to its sockets between them.
-    ///   - listening: called once, with the address that is listened at.
-    ///   - beforeClosing: done in a graceful shutdown after the listener has closed; connections are served meanwhile.
+    ///   - listening: called once, with the bound address.
+    ///   - beforeClosing: runs in a graceful shutdown after the listener has closed; connections are served meanwhile.
     public init(
         _ settings: Settings, system: TandemSystem, follower: CentreFollower,
         tokens: TokenVerifier, group: any EventLoopGroup,
@@ -106,7 +108,7 @@ public struct APIServer: Service {
     }
 
     /// Serves until a graceful shutdown or cancellation.
-    /// - Throws: what binding the address throws.
+    /// - Throws: if the address cannot be bound.
     public func run() async throws {
         let configuration = HTTP1Channel.Configuration(
             additionalChannelHandlers: [UnreadableRequest()], idleTimeout: Self.idleTimeout,
@@ -151,12 +153,12 @@ public struct APIServer: Service {
                 feeds.stop()
                 await drain.empties(within: Self.drainTimeout)
                 drain.release()
-                // Those that the server dropped are not among the ones that it waits for itself.
+                // The server does not wait for the connections that it has dropped.
                 await drain.empties(within: Self.drainTimeout)
             }
             ending.withLock { $0 = task }
         }
-        // The server ends at once where nobody is connected; what is to be done before the node stops takes longer.
+        // Without connections the server ends at once, but the shutdown work takes longer.
         await ending.withLock { $0 }?.value
         await TableEvaluator(services.useCases).flushUsage()
     }

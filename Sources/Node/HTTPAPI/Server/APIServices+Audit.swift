@@ -26,7 +26,8 @@ extension APIServices {
         for pause in Self.pauses where follower.current.version < version { try await Task.sleep(for: pause) }
     }
 
-    /// Audits an action that neither the centre nor the registry commits. Call it first, so that no action lacks its entry.
+    /// Audits an action that neither the centre nor the registry commits. Call it first, so that no action lacks its
+    /// entry.
     func auditAttempt(
         _ kind: String, _ action: String, id: String? = nil, _ details: [Notice.Pair] = [], by request: APIRequest
     ) async throws {

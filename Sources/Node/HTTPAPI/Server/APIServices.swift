@@ -7,16 +7,16 @@ import Primitives
 import Routing
 import Cryptography
 
-/// What the routes work with.
+/// The dependencies of the routes.
 struct APIServices: Sendable {
     let system: TandemSystem
     let follower: CentreFollower
     let configuration: ConfigurationMirror
     let tokens: TokenVerifier
     let version: String
-    /// What is known of a time zone by its IANA name.
+    /// Looks up a time zone by its IANA name.
     let zones: @Sendable (String) -> ZoneOffsets?
-    /// The age up to which journeys are certain to be whole.
+    /// The age up to which journeys are guaranteed to be complete.
     let journeyAge: TimeSpan
     let agentSubjects = AgentSubjects()
     let accesses = AccessLog()
@@ -28,7 +28,7 @@ struct APIServices: Sendable {
     let logger: Logger
     /// The OpenAPI document, made once.
     let document: JSONValue
-    /// Who asks on routes without a token.
+    /// The principal of routes that need no token.
     let nobody = Principal(TokenClaims(subject: "", roles: [], divisions: [], expires: .distantFuture))
 
     var useCases: UseCaseContext {
@@ -43,13 +43,13 @@ struct APIServices: Sendable {
     /// The time for timeouts and durations.
     var realNow: Instant { node.world.clock.now }
 
-    /// How often and after which pauses a word that is still on its way to an entity is waited for.
+    /// The pauses between polls for the effect of a message that is still in flight to an entity.
     static let pauses: [Duration] = UseCaseContext.pollPauses.map { .microseconds($0.microseconds) }
 
-    /// The configuration as the centre has it now.
+    /// Reads the current configuration from its leader.
     func centre() async throws -> CentreState { try await configuration.read() }
 
-    /// What holds for answers: this node's copy, once it has one.
+    /// Returns the cached configuration, or the leader's if this node has not received one yet.
     func rules() async throws -> CentreState { follower.hasHeard ? follower.current : try await centre() }
 
     /// Reports the usage of decision tables and compiles newly published ones, until the task is cancelled.
@@ -61,7 +61,7 @@ struct APIServices: Sendable {
         } while (try? await Task.sleep(for: TableEvaluator.maintenanceInterval)) != nil
     }
 
-    /// A queue that the principal may see; asks the centre only when this node's copy has none.
+    /// Returns a queue that the principal may see. Queries the leader only if the cache lacks it.
     func queue(_ id: QueueID, for principal: Principal) async throws -> QueueSettings? {
         var settings = follower.current.effective(id)
         if settings == nil { settings = try await centre().effective(id) }
@@ -79,6 +79,6 @@ struct APIServices: Sendable {
         return settings
     }
 
-    /// What the agent's own shard says; nil while it has not heard of its configuration.
+    /// Returns the agent's live state; nil until its shard has received its configuration.
     func live(_ agent: AgentID) async throws -> AgentView? { try await system.agent(agent).view() }
 }

@@ -4,7 +4,7 @@ import Primitives
 import Routing
 import Synchronization
 
-/// Notes who asks for what is kept of customers, or changes it, before that is done: where no note can be kept, nothing is done.
+/// Audits each read or change of customer data before it happens. If the entry cannot be stored, the access fails.
 final class AccessLog: Sendable {
     enum Action: String {
         case read, found, journey, conversations, messages, report, changed, merged, unmerged, erased
@@ -17,7 +17,7 @@ final class AccessLog: Sendable {
         let action: Action
     }
 
-    /// The same reading again within this time is no news: screens are refreshed.
+    /// A repeated read within this time is not audited again, because screens refresh.
     private static let quiet = TimeSpan.seconds(600)
     private static let limit = 10_000
 

@@ -3,9 +3,9 @@ internal import JSONDocuments
 import NodeLog
 import Primitives
 
-/// What one or several entities have put aside as one list, the newest first.
+/// The archived entries of one or more entities as one list, newest first.
 struct ArchiveList {
-    /// Where a list goes on: behind this entry, in the order of times, numbers and keys of entities.
+    /// The entry after which a list continues. Entries are ordered by time, number and entity key.
     struct Cursor: Comparable {
         var place: ArchivePlace
         var key: String
@@ -32,7 +32,7 @@ struct ArchiveList {
     }
 
     fileprivate static let form = PositionCursor(numbers: "[0-9a-f]{32}")
-    /// What a route takes that gives a page of such a list.
+    /// The query parameters of a route that returns a page of such a list.
     static let page: [Route.QueryParameter] = [.limit, form.parameter, .sort]
 
     private let node: ClusterNode
@@ -41,13 +41,13 @@ struct ArchiveList {
     private var sources: [Source]
 
     /// - Parameters:
-    ///   - count: entries to be read at once of each entity.
-    ///   - newest: the time of an entry up to which nothing may be missing.
+    ///   - count: the number of entries that are read at once from each entity.
+    ///   - newest: the time of an entry up to which the list must be complete.
     init(_ entities: [EntityID], after cursor: Cursor, count: Int, upTo newest: Instant? = nil, _ node: ClusterNode) {
         (self.node, self.count, self.newest) = (node, count, newest)
         sources = entities.map { entity in
             var before = cursor.place
-            // Of two with the same place, the other entity's was told before this one's.
+            // Of two entries with the same position, the other entity's was returned before this one's.
             if entity.key < cursor.key, before.number < .max {
                 before = ArchivePlace(time: before.time, number: before.number + 1)
             }
@@ -79,7 +79,7 @@ struct ArchiveList {
 }
 
 extension ArchiveList.Cursor {
-    /// The opaque text from which a list goes on.
+    /// The cursor as opaque text.
     var text: String {
         var writer = ByteWriter()
         writer.write(place.time)
@@ -87,7 +87,7 @@ extension ArchiveList.Cursor {
         return PositionCursor.text(writer.bytes + key.utf8)
     }
 
-    /// Nil where the query has none.
+    /// Returns nil if the query has no cursor.
     init?(in query: [String: String]) throws(Problem) {
         guard let asked = try ArchiveList.form.place(in: query, Self.init(bytes:)) else { return nil }
         self = asked
@@ -108,7 +108,7 @@ extension APIAnswer {
 }
 
 extension APIRequest {
-    /// Where a list of times begins: at the cursor, or before the time in the query `to`, whichever is earlier.
+    /// Returns the start of the list: the cursor, or the query's `to` time, whichever is earlier.
     func archiveCursor() throws(Problem) -> ArchiveList.Cursor {
         var cursor = ArchiveList.Cursor.start
         if let end = try time("to") { cursor.place = ArchivePlace(time: end.microseconds, number: 0) }

@@ -3,12 +3,12 @@ package import Logging
 package import NIOCore
 import Synchronization
 
-/// Lets connections go on being served for a while after the listener has closed; then idle ones close, and busy ones
-/// after their answer.
+/// Keeps serving connections for a while after the listener has closed. Then idle ones close, and busy ones close after
+/// their response.
 ///
-/// The server tells every connection to come to its end in the moment in which it stops listening. Here that word is
-/// held back until the node has handed over what it leads, so that clients meet a closed connection seldom: answers ask
-/// them to open a new one, which another node takes.
+/// The server signals every connection to quiesce as soon as it stops listening. This type delays that signal until the
+/// node has handed over its leaderships, so that clients rarely hit a closed connection. Meanwhile, responses ask them
+/// to open a new one, which another node accepts.
 package final class ConnectionDrain: Sendable {
     private struct State {
         var isReleased = false
@@ -26,8 +26,8 @@ package final class ConnectionDrain: Sendable {
     fileprivate func add(_ channel: any Channel) { state.withLock { $0.channels[ObjectIdentifier(channel)] = channel } }
     fileprivate func remove(_ channel: any Channel) { state.withLock { $0.channels[ObjectIdentifier(channel)] = nil } }
 
-    /// Waits until clients have left, as each answer asks them to: a request that meets the end of an idle connection
-    /// has no answer.
+    /// Waits until clients have left, as each response asks them to. A request that races with the closing of an idle
+    /// connection gets no response.
     /// - Returns: whether no connection is left.
     @discardableResult package func empties(within limit: Duration) async -> Bool {
         let began = ContinuousClock.now
@@ -38,7 +38,7 @@ package final class ConnectionDrain: Sendable {
         return true
     }
 
-    /// Tells every connection to come to its end.
+    /// Signals every connection to quiesce.
     package func release() {
         let channels = state.withLock { state in
             state.isReleased = true
@@ -52,7 +52,7 @@ package final class ConnectionDrain: Sendable {
     }
 }
 
-/// Holds the server's word to come to an end back while a drain goes on.
+/// Delays the server's quiesce signal while a drain is in progress.
 private final class DrainHandler: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 
@@ -69,11 +69,12 @@ private final class DrainHandler: ChannelInboundHandler {
     }
 }
 
-/// Puts a drain in front of another kind of connection, which is served from the moment in which it is set up.
+/// Adds a drain to another kind of channel, and starts serving each connection as soon as it is set up.
 ///
-/// The server drops, without closing them, connections that are set up in the moment in which it stops listening. They
-/// would not be answered before the drain ends, and a dropped NIO channel whose writer nobody finished ends the process
-/// as soon as the channel is active. So whether the server comes to `handle(value:logger:)` matters to nobody but its own count.
+/// The server drops, without closing them, connections that are set up just as it stops listening. They would get no
+/// response before the drain ends, and a dropped NIO channel with an unfinished writer crashes the process as soon as
+/// it is active. Serving therefore does not depend on `handle(value:logger:)`, which matters only for the server's own
+/// count.
 package struct DrainedChannel<Base: ServerChildChannel>: ServerChildChannel {
     package struct Value: ServerChildChannelValue {
         package let channel: any Channel
@@ -84,8 +85,8 @@ package struct DrainedChannel<Base: ServerChildChannel>: ServerChildChannel {
     private let drain: ConnectionDrain
     private let executor: @Sendable (any EventLoop) -> any TaskExecutor
 
-    /// - Parameter executor: runs tasks on a connection's own loop, where its bytes come from and most calls go to: a hop to
-    ///   another thread and back for each request costs more than what happens between.
+    /// - Parameter executor: runs tasks on the connection's own event loop, where its bytes arrive and most calls go. A
+    ///   hop to another thread and back for each request would cost more than the work itself.
     package init(
         base: Base, drain: ConnectionDrain, executor: @escaping @Sendable (any EventLoop) -> any TaskExecutor
     ) {
@@ -100,12 +101,12 @@ package struct DrainedChannel<Base: ServerChildChannel>: ServerChildChannel {
         }
         .flatMap { base.setup(channel: channel, logger: logger) }
         .flatMapError { error in
-            // Nobody else would close it.
+            // Nothing else would close it.
             channel.close(promise: nil)
             return channel.eventLoop.makeFailedFuture(error)
         }
         .map { value in
-            // It came in at the last moment, and the word for it came before it could hear.
+            // The connection arrived at the last moment, and has missed the quiesce signal.
             if drain.isReleased { ConnectionDrain.end(channel) }
             let serving = Task(executorPreference: executor(channel.eventLoop)) {
                 await base.handle(value: value, logger: logger)

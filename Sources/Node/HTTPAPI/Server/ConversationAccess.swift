@@ -10,7 +10,8 @@ struct ConversationAccess {
     let agent: AgentID?
 
     /// Loads the conversation that the request's path names.
-    /// - Throws: a 404 problem if the caller may not see it, a 403 problem if the caller only declined or missed an offer.
+    /// - Throws: a 404 problem if the caller may not see it, a 403 problem if the caller only declined or missed an
+    ///   offer.
     init(_ request: APIRequest, _ services: APIServices) async throws {
         conversation = try await ConversationRoutes.body(request.parameter("id"), request, services)
         let principal = request.principal

@@ -2,7 +2,7 @@ package import HummingbirdCore
 package import Logging
 package import NIOCore
 
-/// Another kind of connection with a handler in front of it, which sees its bytes first.
+/// Wraps another kind of channel, and adds a handler that sees its bytes first.
 package struct FrontedChannel<Base: ServerChildChannel>: ServerChildChannel {
     package typealias Value = Base.Value
 

@@ -40,7 +40,7 @@ enum InterventionRoutes {
         "reason", .text(1...reasonLimit),
         "Why a supervisor or admin does it, for the audit.")
 
-    /// The route as it is, unless it is one of an intervention.
+    /// Wraps the route if it is an intervention, and otherwise returns it unchanged.
     static func audited(_ route: Route) -> Route {
         guard let action = actions["\(route.method) \(route.template.dropFirst(Route.base.count))"] else {
             return route

@@ -81,7 +81,8 @@ struct JourneyFilter {
         return verdict
     }
 
-    /// Whether the journey has a verified conversation that retention has deleted, in a visible division or in a hidden one.
+    /// Whether the journey has a verified conversation that retention has deleted, in a visible division or in a hidden
+    /// one.
     mutating func hasDeletedConversation(visible: Bool) async throws -> Bool {
         let scan = try await scanned()
         for (id, queue) in scan.queues where sees(queue) == visible && !scan.unverified.contains(id) {

@@ -3,17 +3,17 @@ import ContactCentre
 import Primitives
 import Routing
 
-/// What happened with one or several customers as one list, the newest first.
+/// The journey events of one or more customers as one list, newest first.
 struct JourneyReader {
     private let system: TandemSystem
-    /// Looked up at the first sealed event of each.
+    /// Each customer's keys, read at its first encrypted event.
     private var keys: [CustomerID: CustomerKeys] = [:]
-    /// Those whose keys came from the store's leader, since this node's did not do.
+    /// The customers whose keys were read from the key store's leader, because the local replica's did not work.
     private var askedFor: Set<CustomerID> = []
     private var list: ArchiveList
     private var unlinked: [CustomerID: Set<ConversationID>] = [:]
 
-    /// - Parameter count: entries to be read at once of each customer.
+    /// - Parameter count: the number of entries that are read at once from each customer.
     init(_ customers: [CustomerView], after cursor: ArchiveList.Cursor, count: Int, _ system: TandemSystem) {
         self.system = system
         list = ArchiveList(customers.map(\.id.entity), after: cursor, count: count, system.node)

@@ -2,7 +2,7 @@ public import Cluster
 public import ContactCentre
 internal import Primitives
 
-/// Whether a node can answer requests, and if not, why.
+/// Whether a node can serve requests, and if not, why.
 public struct NodeReadiness: Sendable {
     private let node: ClusterNode
     private let follower: CentreFollower

@@ -1,8 +1,9 @@
 internal import JSONDocuments
 
-/// The cursor of a list that is not in the order of ids: numbers of a fixed width and then a key, as hexadecimal digits.
+/// The cursor of a list that is not in the order of ids: numbers of a fixed width and then a key, as hexadecimal
+/// digits.
 ///
-/// Every text of this form is a place in its list, so the OpenAPI document can say exactly which ones are refused.
+/// Every text of this form is a position in its list, so the OpenAPI document can say exactly which ones are refused.
 struct PositionCursor {
     /// The pattern of the digits before the key.
     let numbers: String
@@ -17,7 +18,7 @@ struct PositionCursor {
         bytes.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
     }
 
-    /// The place that a query names; nil where it has no cursor.
+    /// Returns the position that a query names, or nil if it has no cursor.
     func place<Place>(in query: [String: String], _ read: ([UInt8]) throws -> Place) throws(Problem) -> Place? {
         guard let text = query["cursor"] else { return nil }
         let digits = text.compactMap(\.hexDigitValue)

@@ -2,7 +2,7 @@ import Primitives
 import Routing
 import Cryptography
 
-/// Who asks: the checked claims of a token.
+/// The caller: the verified claims of a token.
 struct Principal: Sendable {
     let subject: String
     private(set) var roles: Set<Role>
@@ -21,20 +21,20 @@ struct Principal: Sendable {
         divisions = isUnlimited ? nil : Set(claims.divisions)
     }
 
-    /// The agent that this token is, if it is one.
+    /// The agent that this token belongs to, if any.
     var agent: AgentID? { roles.contains(.agent) ? AgentID(subject) : nil }
 
-    /// The same principal with the roles that count for a route: a role that may not use it lends nothing to one that may.
+    /// Returns the principal with only the roles that a route allows, so that other roles add no rights there.
     func limited(to allowed: [Role]) -> Principal {
         var copy = self
         copy.roles = roles.intersection(allowed)
         return copy
     }
 
-    /// True when nothing but the role agent lets this principal in.
+    /// Whether agent is the principal's only role.
     var isOnlyAgent: Bool { roles == [.agent] }
 
-    /// What has no division belongs to everybody.
+    /// Anything without a division is visible to all.
     func sees(division: String) -> Bool { division.isEmpty || divisions?.contains(division) ?? true }
 
     /// Whether the principal may change what belongs to a division. Something without one takes all divisions.
@@ -52,7 +52,7 @@ struct Principal: Sendable {
         guard manages(division: division) else { throw .forbidden("\(thing) is not in one of your divisions") }
     }
 
-    /// Makes sure that an agent's own token stays with that agent.
+    /// Checks that a token with only the agent role acts only for its own agent.
     func limit(to agent: AgentID) throws(Problem) {
         guard isOnlyAgent, self.agent != agent else { return }
         throw .forbidden("An agent's token is for that agent only")

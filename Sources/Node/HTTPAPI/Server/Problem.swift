@@ -2,7 +2,7 @@ import Cluster
 import HTTPServing
 internal import JSONDocuments
 
-/// An answer that says why a request was not carried out (RFC 9457).
+/// An error response that says why a request was not carried out (RFC 9457).
 struct Problem: ProblemDocument {
     let status: Int
     /// The kind of problem: a short name that programs may compare.
@@ -33,7 +33,7 @@ extension Problem {
         .malformed("The query parameter '\(name)' \(detail)")
     }
 
-    /// Of a parameter that is as its schema says.
+    /// The problem for a query parameter that matches its schema but is still invalid.
     static func invalidQuery(_ name: String, _ detail: String) -> Problem {
         Problem(
             422, "invalid-query", "The query breaks a rule", "The query parameter '\(name)' \(detail). Nothing changed."
@@ -132,7 +132,7 @@ extension Problem {
         Problem(.outcomeUnknown, "\(detail). Repeat the request with the same Idempotency-Key, or read the state.")
     }
 
-    /// Looks at what a command has changed. Where that cannot be looked at now, the answer must not be that nothing changed.
+    /// Reads the result of a committed command. If the read fails, the problem must not claim that nothing changed.
     static func afterChange<Answer>(_ look: () async throws -> Answer) async throws -> Answer {
         do {
             return try await look()
@@ -141,11 +141,11 @@ extension Problem {
         }
     }
 
-    /// The same of a later step of a request: it says what the steps before have left, not that nothing changed.
+    /// Returns this problem for a later step of a request: it describes what the earlier steps have changed.
     func after(_ state: String) -> Problem {
         var problem = self
         problem.detail = detail.replacing("Nothing changed", with: state)
-        // 503 promises that nothing has happened.
+        // 503 guarantees that nothing has happened.
         return status == 503
             ? Problem(.outcomeUnknown, "It is done in part. \(problem.detail)")
             : problem
@@ -155,7 +155,7 @@ extension Problem {
         Problem(.internalError, "It may have happened. Read the state; the node's log has the reason.")
     }
 
-    /// The answer to a call that has no reply.
+    /// Makes the problem for a call that got no reply.
     init(_ error: CallError) {
         switch error {
         case .notExecuted(let reason): self = .notExecuted("\(reason)".sentence)
@@ -168,7 +168,7 @@ extension Problem {
 }
 
 extension Problem {
-    /// The answer to any error of a route.
+    /// Makes the problem for any error that a route throws.
     init(any error: any Error) {
         switch error {
         case let problem as Problem: self = problem
@@ -182,6 +182,6 @@ extension Problem {
 }
 
 extension String {
-    /// With a capital letter in front.
+    /// This text with its first letter capitalized.
     fileprivate var sentence: String { prefix(1).uppercased() + dropFirst() }
 }

@@ -1,13 +1,14 @@
 package import Cluster
 package import Primitives
 
-/// Lets a copy of the registry decide, so that a plan and its refusals come from the code that would carry it out.
+/// Runs a command on a copy of the registry, so that a plan and its refusals come from the code that would carry it
+/// out.
 package enum RegistryDryRun {
-    /// The steps that a command would begin, or what is left of the operation that it would go on with.
+    /// Returns the steps that a command would start, or the remaining steps of the operation that it would resume.
     /// - Parameters:
     ///   - command: one that begins an operation.
     ///   - now: the time of the copy's decision.
-    ///   - read: asks the real registry; it is given reads only.
+    ///   - read: queries the real registry. It is given only read commands.
     /// - Returns: a plan, or a refusal.
     package static func plan(
         _ command: ClusterCommand, at now: Instant, read: (ClusterCommand) async throws -> ClusterReply

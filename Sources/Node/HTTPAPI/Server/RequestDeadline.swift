@@ -1,15 +1,15 @@
 import NIOCore
 
-/// Closes the connection when a request is not answered in time, from its first byte to that of its answer.
+/// Closes the connection if too much time passes between a request's first byte and its response's first byte.
 ///
-/// Whoever sends a byte now and then is never idle, and would hold a connection for ever (Slowloris). Event streams begin
-/// their answer at once, and go on. It sees bytes, not requests.
+/// A client that sends a byte now and then is never idle, and could hold a connection for ever (Slowloris). Event
+/// streams are not affected, because their response starts at once. The handler sees bytes, not requests.
 final class RequestDeadline: ChannelDuplexHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundIn = ByteBuffer
 
     private let limit: TimeAmount
-    /// When the first byte came that is not answered yet.
+    /// The arrival time of the first byte that has no response yet.
     private var began: NIODeadline?
     /// One timer for the connection, not one for each request.
     private var timer: Scheduled<Void>?

@@ -1,11 +1,11 @@
 import HTTPServing
 internal import JSONDocuments
 
-/// What is read of a request without a connection, a token or a cluster, as one function of its bytes: for fuzzing.
+/// The request parsing that needs no connection, token or cluster, as one function of the bytes, for fuzzing.
 package enum RequestForm {
     private static let table = RouteTable(APIRoutes.all)
 
-    /// - Parameter header: read as each of the fields that the API reads.
+    /// - Parameter header: parsed as each of the header fields that the API reads.
     package static func read(method: String, target: String, header: String, body: [UInt8]) {
         _ = RequestTrace(continuing: header)
         _ = RequestHeaders.accept(header, allows: ["application/json"])
@@ -32,7 +32,7 @@ package enum RequestForm {
 }
 
 extension Route {
-    /// - Throws: a 400 problem that names the first parameter which is unknown, doubled, wrong or missing.
+    /// - Throws: a 400 problem that names the first parameter which is unknown, repeated, invalid or missing.
     func values(of given: [(name: String, value: String)]) throws(Problem) -> [String: String] {
         var values: [String: String] = [:]
         for (name, text) in given {
@@ -53,7 +53,7 @@ extension Route {
         return values
     }
 
-    /// - Throws: a 400 problem where it is no JSON, a 422 problem with every field that does not fit.
+    /// - Throws: a 400 problem for invalid JSON, or a 422 problem that lists every invalid field.
     static func document(
         _ bytes: [UInt8], fitting schema: Schema, valueLimit: Int = JSONParser.usualValueLimit
     ) throws(Problem) -> JSONValue {

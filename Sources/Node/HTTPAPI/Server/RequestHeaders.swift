@@ -39,12 +39,13 @@ enum RequestHeaders {
         return text
     }
 
-    /// - Parameter lower: in small letters.
+    /// - Parameter lower: must be in lower case.
     private static func same(_ text: some Sequence<UInt8>, _ lower: some Sequence<UInt8>) -> Bool {
         text.elementsEqual(lower) { ($0 >= 0x41 && $0 <= 0x5A ? $0 | 0x20 : $0) == $1 }
     }
 
-    /// - Throws: a 415 problem unless the type is as expected. Another charset than UTF-8 passes only for an ASCII body.
+    /// - Throws: a 415 problem unless the type is as expected. Another charset than UTF-8 passes only for an ASCII
+    ///   body.
     static func require(_ type: String, contentType header: String?, of body: [UInt8]) throws(Problem) {
         guard let header else { throw .unsupportedMediaType("The Content-Type is missing", send: type) }
         if header == type { return }

@@ -1,4 +1,4 @@
-/// The target of a request taken apart: decoded path parts and query parameters.
+/// A parsed request target: decoded path segments and query parameters.
 struct RequestTarget {
     let path: [String]
     let query: [(name: String, value: String)]

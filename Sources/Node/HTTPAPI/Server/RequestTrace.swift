@@ -2,9 +2,9 @@ package import Cluster
 import Primitives
 import Synchronization
 
-/// The place of one request in a trace (W3C Trace Context, version 00).
+/// The position of one request in a trace (W3C Trace Context, version 00).
 package struct RequestTrace: Sendable, Equatable {
-    /// The header field of requests and answers.
+    /// The header field in requests and responses.
     package static let header = "traceparent"
 
     /// The trace, and the span of this request.
@@ -16,7 +16,7 @@ package struct RequestTrace: Sendable, Equatable {
     /// The caller's flags that are passed on: sampled (1) and random trace id (2).
     private let flags: UInt64
 
-    /// Goes on with the caller's trace. Without one, or with one that cannot be read, another begins, which is not sampled.
+    /// Continues the caller's trace. If the header is missing or malformed, starts a new trace that is not sampled.
     /// - Parameters:
     ///   - state: the `tracestate` header, in which `tandem=log` requests log lines.
     ///   - logsSampled: also log each sampled request. Tracing libraries sample everything by default.
@@ -46,7 +46,7 @@ package struct RequestTrace: Sendable, Equatable {
     /// The value of the header.
     package var text: String { "00-\(id)-\(context.spanText)-0\(flags)" }
 
-    /// What the calls of this request carry.
+    /// The trace context that this request's calls carry.
     package var ofCalls: TraceContext { isLogged ? context : .none }
 }
 
@@ -62,8 +62,8 @@ extension RequestTrace {
     private static let length = 55
     private static let dash = UInt8(ascii: "-")
 
-    /// Section 3.2 of the recommendation: version 00 has these four parts alone; of a later one they are read, and
-    /// whatever follows behind another dash is not.
+    /// Follows section 3.2 of the recommendation. Version 00 has exactly these four parts. In a later version, anything
+    /// after a further dash is ignored.
     private static func parse(_ header: String) -> Caller? {
         let bytes = Array(header.utf8)
         guard bytes.count >= length, bytes[2] == dash, bytes[35] == dash, bytes[52] == dash,

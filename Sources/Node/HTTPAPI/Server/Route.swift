@@ -1,18 +1,18 @@
 internal import JSONDocuments
 
-/// One method of one path: what it takes and gives, who may use it, and what it does.
+/// One method of one path: its request and response schemas, its roles and its handler.
 ///
 /// The table of routes is also the source of the OpenAPI document.
 struct Route: Sendable {
     typealias Handler = @Sendable (APIRequest, APIServices) async throws -> APIAnswer
 
     enum Body: Sendable {
-        /// GET and DELETE: whatever is sent is not read.
+        /// GET and DELETE: any body is ignored.
         case unread
         case json(Schema)
         /// A document, or an empty body.
         case optional(Schema)
-        /// A document in each line; the route takes them apart.
+        /// One document in each line, which the route parses.
         case lines(Schema)
         /// An empty body or an empty object.
         case empty
@@ -25,11 +25,11 @@ struct Route: Sendable {
         var isRequired = false
     }
 
-    /// Query parameters that depend on each other: written only, the handler sees to it.
+    /// A rule for query parameters that depend on each other. It only documents them; the handler enforces it.
     struct QueryRule: Sendable {
         let names: [String]
         let note: String
-        /// Of JSON Schema, for an object that has these parameters as its members.
+        /// JSON Schema keywords for an object that has these parameters as its members.
         let keywords: JSONValue
         var isRequired = false
     }
@@ -59,17 +59,17 @@ struct Route: Sendable {
     var tagCoversBody = false
     /// The statuses of problems that do not follow from the route's shape.
     var otherProblems: Set<Int> = []
-    /// Answers with the same status differ in their content type.
+    /// Responses with the same status differ in their content type.
     var answers: [Answer]
     var handler: Handler
 
     var isPublic: Bool { roles.isEmpty }
     /// Every POST takes an `Idempotency-Key`.
     var isKeyed: Bool { method == "POST" || takesKey }
-    /// HEAD goes where GET goes, but for streams.
+    /// HEAD is allowed wherever GET is, except on event streams.
     var takesHead: Bool { method == "GET" && !isEventStream }
     var isEventStream: Bool { answers.contains { $0.contentType == Self.eventStream } }
-    /// Of its answers when all goes well.
+    /// The content types of the successful responses.
     var contentTypes: [String] {
         answers.reduce(into: []) { types, answer in
             if answer.status < 300, !types.contains(answer.contentType) { types.append(answer.contentType) }

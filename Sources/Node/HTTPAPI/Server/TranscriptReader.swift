@@ -4,10 +4,10 @@ import Routing
 
 /// The messages of a conversation, the newest first.
 struct TranscriptReader {
-    /// How much more an answer may take.
+    /// The remaining capacity of a response.
     struct Budget {
         var messages: Int
-        /// Of their texts; the last message may have more than is left.
+        /// Bytes of message text. The last message may exceed them.
         var bytes: Int
     }
 
@@ -17,7 +17,7 @@ struct TranscriptReader {
     init(_ view: ConversationView, _ node: ClusterNode) { (self.view, self.node) = (view, node) }
 
     /// - Parameter seen: the number of the newest message that is not wanted.
-    /// - Returns: as many as there is room for, and where older ones are; nil where there are none.
+    /// - Returns: the messages that fit the budget, and the cursor of the older ones, or nil if there are none.
     func page(
         from start: ArchiveList.Cursor, after seen: UInt64 = 0, in budget: inout Budget
     ) async throws -> (messages: [PostedMessage], next: ArchiveList.Cursor?) {
@@ -26,7 +26,7 @@ struct TranscriptReader {
         var list = ArchiveList([view.id.entity], after: start, count: wanted, upTo: transcript.last, node)
         var (messages, cursor) = ([PostedMessage](), start)
         while budget.messages > 0, budget.bytes > 0 {
-            // The older ones have gone with their days.
+            // Retention has removed the older ones.
             guard let item = try await list.next(),
                 let message = transcript.message(in: item.content, by: node.world.sealer), message.number > seen
             else { return (messages, nil) }

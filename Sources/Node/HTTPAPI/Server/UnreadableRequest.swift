@@ -3,7 +3,7 @@ internal import JSONDocuments
 import NIOCore
 import NIOHTTP1
 
-/// Gives a problem document to the bare 400 with which the server below answers what is not HTTP, or has too large a head.
+/// Adds a problem document to the bare 400 that the underlying server sends for invalid HTTP or oversized headers.
 final class UnreadableRequest: ChannelInboundHandler, RemovableChannelHandler {
     typealias InboundIn = NIOAny
 
@@ -14,7 +14,8 @@ final class UnreadableRequest: ChannelInboundHandler, RemovableChannelHandler {
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
         let pipeline = context.pipeline.syncOperations
         if let error = error as? HTTPParserError, let encoder = try? pipeline.handler(type: HTTPResponseEncoder.self) {
-            // Only now, so that other answers pass no further handler. Where it fails, the connection is gone.
+            // Added only now, so that other responses need no extra handler. If this fails, the connection is already
+            // closed.
             try? pipeline.addHandler(Answer(Self.problem(error)), position: .after(encoder))
         }
         context.fireErrorCaught(error)
@@ -27,7 +28,7 @@ final class UnreadableRequest: ChannelInboundHandler, RemovableChannelHandler {
         )
     }
 
-    /// Answers to earlier requests of the connection may still come by: a 400 of ours has its type already.
+    /// Responses to the connection's earlier requests may still pass. A 400 from a route already has a content type.
     private final class Answer: ChannelOutboundHandler {
         typealias OutboundIn = HTTPServerResponsePart
         typealias OutboundOut = HTTPServerResponsePart

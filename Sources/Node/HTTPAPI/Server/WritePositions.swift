@@ -4,17 +4,18 @@ internal import JSONDocuments
 import Routing
 import Synchronization
 
-/// `Tandem-Position`: a list that is asked for with the position of a write includes that write.
+/// `Tandem-Position`: a list that is requested with the position of a write includes that write.
 ///
-/// A position is a random name, made once its write is committed. A node that is shown one catches up with all that was
-/// committed by then, so writes pay nothing and no clock is trusted.
+/// A position is a random name, created once its write is committed. A node that receives one catches up with
+/// everything committed by then, so writes pay nothing and no clock is trusted.
 final class WritePositions: Sendable {
     static let header = "Tandem-Position"
     static let schema = Schema.identifier
     /// Whether the request of this task came with a position.
     @TaskLocal static var isAsked = false
 
-    /// A transfer goes to the queue, back to the conversation, on to the next queue or the customer; one is spare.
+    /// The hops of a transfer: to the queue, back to the conversation, and on to the next queue or the customer, plus
+    /// one spare.
     private static let hops = 4
     private static let timeout = Duration.seconds(3)
     private static let pause = Duration.milliseconds(10)
@@ -61,7 +62,8 @@ final class WritePositions: Sendable {
 extension Route {
     var givesPosition: Bool { method != "GET" }
 
-    /// Lists and statistics, which are what has an `asOf`. Those of the cluster have to answer while shards do not.
+    /// True for lists and statistics, the responses with an `asOf`. The cluster's own lists are excluded, because they
+    /// must work while shards are unavailable.
     var takesPosition: Bool {
         guard method == "GET", !template.hasPrefix("\(Self.base)/cluster"),
             case .object(let fields)? = answers.first?.schema?.unwrapped

@@ -1,6 +1,6 @@
 import YAMLDocuments
 
-/// Collects the problems of one reading; shared by all its sections.
+/// Collects the problems of one configuration file. All its sections share the list.
 final class ProblemList {
     private(set) var problems: [NodeConfigurationError.Problem] = []
 
@@ -9,9 +9,9 @@ final class ProblemList {
     }
 }
 
-/// One mapping of a YAML document: gives out its fields, notes what is wrong, and at the end which keys nobody asked for.
+/// One mapping of a YAML document. It returns its fields, and records invalid values and unknown keys.
 ///
-/// A getter that finds something wrong notes it and returns `nil`, so that one reading finds all problems.
+/// A getter records an invalid value and returns `nil`, so that one pass finds all problems.
 struct ConfigurationSection {
     let path: String
     private let list: ProblemList
@@ -35,7 +35,7 @@ struct ConfigurationSection {
         }
     }
 
-    /// The place of a key of this section.
+    /// Returns the path of a key of this section.
     func place(_ key: String) -> String { path.isEmpty ? key : "\(path).\(key)" }
 
     func problem(_ key: String, _ text: String) {

@@ -1,17 +1,17 @@
 import Primitives
 
-/// A node that founds its cluster together with others names them in `peers`; one that comes later names in `join` whom it
-/// asks to take it in.
+/// A node that founds a cluster lists all founders in `peers`. A node that comes later lists in `join` the nodes that
+/// it contacts.
 extension NodeConfiguration {
     /// How a node asks to become a member.
     public struct Join: Sendable, Equatable {
-        /// Nodes of the cluster, asked one after the other.
+        /// Nodes of the cluster, which are contacted in turn.
         public var seeds: [Endpoint]
         /// The file with the join token; it is read at the first start only.
         public var tokenFile: String
     }
 
-    /// Most seeds.
+    /// The most seeds.
     static let maximumSeeds = 16
 
     static func join(_ root: ConfigurationSection) -> Join? {
@@ -33,7 +33,8 @@ extension NodeConfiguration {
         return Join(seeds: endpoints, tokenFile: file)
     }
 
-    /// Where the others reach this node: what is said so, what the peers say, or where it listens.
+    /// Returns the address at which others reach this node: the configured one, its entry in `peers`, or its listen
+    /// address.
     static func advertised(
         _ root: ConfigurationSection, _ listen: Endpoint?, node: NodeID?, among peers: [Peer?]
     ) -> Endpoint? {

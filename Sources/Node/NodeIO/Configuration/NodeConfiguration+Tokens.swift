@@ -14,7 +14,7 @@ extension NodeConfiguration {
     }
 
     public struct IdentityProvider: Sendable, Equatable {
-        /// Its place in the configuration, such as `tokens.providers[0]`.
+        /// Its path in the configuration, such as `tokens.providers[0]`.
         public var setting: String
         public var issuer: TokenIssuer
         public var keys: KeyLocation
@@ -35,7 +35,8 @@ extension NodeConfiguration {
         "issuer", "audience", "authority", "refreshSeconds", "claims", "roles", "divisions", "subjectPrefix",
     ]
 
-    /// With a provider's keys directly in it, the section describes that provider, and `jwks` is the provider's key set.
+    /// With a provider's keys directly in it, the section describes that provider, and `jwks` is the provider's key
+    /// set.
     static func tokens(_ root: ConfigurationSection) -> Tokens? {
         let known: [String] = ["jwks", "developmentKey", "leewaySeconds", "providers"] + providerKeys
         guard let section = root.section("tokens", known: known, "whose bearer tokens are accepted") else { return nil }

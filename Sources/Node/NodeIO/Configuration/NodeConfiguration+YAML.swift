@@ -12,7 +12,8 @@ extension NodeConfiguration {
 
     /// Reads and checks a whole configuration.
     ///
-    /// Throws all problems at once, each with its place. Unknown keys are problems too, so that a typing error is never ignored.
+    /// Throws all problems at once, each with its path. Unknown keys are problems too, so that a typing error is never
+    /// ignored.
     public init(yaml text: String) throws(NodeConfigurationError) {
         try self.init(bytes: Array(text.utf8))
     }
@@ -139,7 +140,7 @@ extension NodeConfiguration {
         return nil
     }
 
-    /// Names stand in certificates (`tandem://<cluster>/node/<id>`) and in entity paths.
+    /// Names appear in certificates (`tandem://<cluster>/node/<id>`) and in entity paths.
     private static func name(_ section: ConfigurationSection, _ key: String, _ meaning: String) -> String? {
         guard let text = section.text(key, meaning) else { return nil }
         let isAlphanumeric = { (byte: UInt8) in
@@ -206,7 +207,7 @@ extension NodeConfiguration {
         return parts.count == 4 && parts[0] == "127" && parts.allSatisfy { UInt8($0) != nil }
     }
 
-    /// Elements that are malformed are `nil`, so that the places of the others stay right.
+    /// Elements that are malformed are `nil`, so that the indices of the others stay right.
     private static func peers(_ root: ConfigurationSection) -> [Peer?]? {
         let meaning = "all nodes of the cluster, this one included"
         guard let sections = root.sections("peers", known: ["node", "host", "port"], meaning) else { return nil }
@@ -261,7 +262,7 @@ extension NodeConfiguration {
         return choice(section, "level", "the least severe messages that are written")
     }
 
-    /// One of a few words.
+    /// Reads one of a fixed set of values.
     private static func choice<Choice: RawRepresentable<String> & CaseIterable>(
         _ section: ConfigurationSection, _ key: String, _ meaning: String
     ) -> Choice? {

@@ -1,10 +1,10 @@
 public import Cryptography
 public import Primitives
 
-/// Everything that a node is told at its start, checked as a whole.
+/// A node's configuration, validated as a whole.
 ///
-/// Written as YAML (`cluster-config/three-nodes/n1.yaml` is a commented example); ``init(yaml:)`` reads it. Paths are relative to the
-/// working directory of the process. Whether the files exist is checked by whoever opens them.
+/// Written as YAML (`cluster-config/three-nodes/n1.yaml` is a commented example); ``init(yaml:)`` reads it. Paths are
+/// relative to the working directory of the process. The code that opens a file checks that it exists.
 public struct NodeConfiguration: Sendable, Equatable {
     /// A host name or address with a TCP port.
     public struct Endpoint: Sendable, Equatable, Hashable {
@@ -41,18 +41,20 @@ public struct NodeConfiguration: Sendable, Equatable {
         public var key: String
     }
 
-    /// What this node keeps on its disk.
+    /// The settings of this node's storage.
     public struct DataSettings: Sendable, Equatable {
-        /// Where the log and the snapshots lie; made when it does not exist. One node a directory.
+        /// The directory of the log and the snapshots, created if missing. Each node needs its own.
         public var directory: String
-        /// A shard is stored as a snapshot after so many bytes of records, or after as many as its last one had: less
-        /// means a faster restart and a shorter log, more means less work. `snapshotKiB` in the file, default 1 MiB.
+        /// A shard takes a snapshot after this many bytes of records, or after the size of its last snapshot. Less
+        /// means a faster restart and a shorter log; more means less work. `snapshotKiB` in the file, default 1 MiB.
         public var snapshotBytes: Int
-        /// So long what happened with customers is kept; equal on all nodes. `journeyDays` in the file, default 36,500.
+        /// How long journey events are retained; must be equal on all nodes. `journeyDays` in the file, default 36,500.
         public var journeyAge = TimeSpan.seconds(36_500 * 86_400)
-        /// So much of it a shard keeps, before compression; equal on all nodes. `journeyMiB`, default: no limit.
+        /// The most journey bytes of a shard, before compression; must be equal on all nodes. `journeyMiB`, default: no
+        /// limit.
         public var journeyBytes = Int.max
-        /// The age up to which journeys are certain to be whole. `journeyMiB`, at most a TiB, can cut them at any age.
+        /// The age up to which journeys are guaranteed to be complete. `journeyMiB`, at most a TiB, can cut them at any
+        /// age.
         public var wholeJourneyAge: TimeSpan { journeyBytes > 1 << 40 ? journeyAge : .zero }
         /// How long the event feed retains events. `feedDays` in the file, default 7.
         public var feedAge = TimeSpan.seconds(7 * 86_400)
@@ -69,26 +71,26 @@ public struct NodeConfiguration: Sendable, Equatable {
         case trace, debug, info, notice, warning, error, critical
     }
 
-    /// How soon silence counts as loss.
+    /// How soon a silent node counts as failed.
     public enum Detection: String, Sendable, CaseIterable {
         /// For machines that are busy at times: an election after 1 to 1.5 s of silence.
         case usual
-        /// After 0.2 to 0.3 s: for machines with cores to spare and a quiet network. A node that is held up for so long
-        /// loses what it leads.
+        /// An election after 0.2 to 0.3 s, for machines with spare cores and a quiet network. A node that stalls for
+        /// that long loses its leaderships.
         case quick
     }
 
     /// The name in the certificates of all nodes.
     public var cluster: String
     public var node: NodeID
-    /// What fails together with this node (a rack, a room, a data centre); empty when there are no zones.
+    /// The node's failure domain (a rack, a room, a data centre); empty if there are no zones.
     public var zone: String
     /// Where this node listens for the others.
     public var listen: Endpoint
     public var http: HTTP
     /// The nodes that found the cluster, this one included, sorted by id; empty for a node that joins.
     public var peers: [Peer]
-    /// How it joins; nil for a founder.
+    /// The settings for joining; nil for a founder.
     public var join: Join?
     /// Where the other nodes reach this one.
     public var advertised: Endpoint
@@ -101,9 +103,10 @@ public struct NodeConfiguration: Sendable, Equatable {
     public var loops: Int
     /// Default `info`.
     public var logLevel: LogLevel
-    /// What a node keeps that has been away for so long is put on others; zero: never. Default 15 minutes.
+    /// The replicas of a node that is down for this long are moved to other nodes; zero means never. Default 15
+    /// minutes.
     public var replaceAfter: TimeSpan
-    /// Equal on all nodes, best. Default `usual`.
+    /// Should be equal on all nodes. Default `usual`.
     public var detection: Detection
     package var api = API()
 }

@@ -2,7 +2,7 @@
 public struct NodeConfigurationError: Error, Sendable, Equatable, CustomStringConvertible {
     /// One thing that is wrong.
     public struct Problem: Sendable, Equatable, CustomStringConvertible {
-        /// The place, as in `peers[1].port`; empty for the document as a whole.
+        /// The path, as in `peers[1].port`; empty for the document as a whole.
         public let path: String
         /// Line in the text, from 1; `nil` where something is missing from the whole document.
         public let line: Int?

@@ -1,14 +1,14 @@
 package import NodeLog
 package import Primitives
 
-/// The number of a node's last start, kept so that each start has a higher one whatever the clock says: peers take word
-/// of a lower one for old (SWIM's incarnation).
+/// Stores the number of a node's last start, so that each start has a higher one regardless of the clock. Peers treat
+/// messages with a lower number as stale (SWIM's incarnation).
 package enum LifeFile {
     private static let path = "life"
     private static let part = "life.part"
 
-    /// The number of this start: the time in microseconds, and more than the last one.
-    /// - Throws: ``DiskError``; on a full disk the number is not kept, and the time alone speaks for the next.
+    /// Returns the number of this start: the time in microseconds, but always above the previous number.
+    /// - Throws: ``DiskError``. On a full disk the number is not stored, and the next start relies on the time alone.
     package static func next(_ disk: any Disk, now: Instant) throws(DiskError) -> UInt64 {
         let life = max(UInt64(clamping: now.microseconds), try last(disk) + 1)
         do {
@@ -27,7 +27,7 @@ package enum LifeFile {
         return life
     }
 
-    /// 0 when there is none, or none that can be read.
+    /// Returns 0 if no number is stored, or it cannot be read.
     private static func last(_ disk: any Disk) throws(DiskError) -> UInt64 {
         let bytes: [UInt8]
         do {

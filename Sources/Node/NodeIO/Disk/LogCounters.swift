@@ -1,17 +1,17 @@
 public import Cluster
 public import Primitives
 
-/// What a log thread has done so far.
+/// The counters of a log thread.
 public struct LogCounters: Sendable, Equatable {
     public internal(set) var batches: UInt64 = 0
     public internal(set) var items: UInt64 = 0
     public internal(set) var bytes: UInt64 = 0
     public internal(set) var syncs: UInt64 = 0
-    /// Submissions that the reserve did not let in.
+    /// Submissions that were refused to protect the disk reserve.
     public internal(set) var refused: UInt64 = 0
     public internal(set) var syncTime = LatencyBuckets()
 
-    /// The same as a node tells it.
+    /// The counters as a node reports them.
     public var figures: DiskFigures {
         var figures = DiskFigures()
         figures.batches = batches

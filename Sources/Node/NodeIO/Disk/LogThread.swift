@@ -4,18 +4,20 @@ public import NodeLog
 import Primitives
 import Synchronization
 
-/// The thread that owns the log: it writes what arrived during the last sync as one batch, syncs, and says so.
+/// The thread that owns the log. It writes everything that arrived during the last sync as one batch, syncs, and runs
+/// the completions.
 ///
-/// Nothing blocks an event loop or Swift's pool. A fatal error of the log calls `die` and ends the thread; completions of
-/// what was not durable then never run.
+/// Nothing blocks an event loop or Swift's pool. A fatal log error calls `die` and ends the thread; the completions of
+/// items that were not durable then never run.
 public final class LogThread: Sendable {
     public struct Settings: Sendable, Equatable {
-        /// One batch takes about so many bytes. A 256 KiB sync took 0.2 to 0.5 ms here, one of 1 MiB up to 4 ms.
+        /// The approximate size of one batch. In measurements, a 256 KiB sync took 0.2 to 0.5 ms, and one of 1 MiB up
+        /// to 4 ms.
         public var batchBytes: Int
-        /// What waits may have so many bytes; more is turned away.
+        /// The most bytes that may be queued. Further submissions are refused.
         public var queueBytes: Int
-        /// After so long without work the durable mark is synced too, so that recovery need not guess. For as long no
-        /// segment is zeroed after that has held up a batch, unless the current one is half full.
+        /// After this long without work the durable mark is synced too, so that recovery need not guess. Zeroing the
+        /// next segment also pauses for this long once it has delayed a batch, unless the current segment is half full.
         public var idle: Duration
 
         public init(
@@ -27,7 +29,7 @@ public final class LogThread: Sendable {
         }
     }
 
-    /// What became of a submission.
+    /// The outcome of a submission.
     public enum Outcome: Sendable, Equatable {
         /// It is on stable storage.
         case durable
@@ -35,10 +37,10 @@ public final class LogThread: Sendable {
         case refused(LogError)
     }
 
-    /// Whether a submission was taken.
+    /// Whether a submission was accepted.
     public enum Admission: Sendable, Equatable {
         case accepted
-        /// The queue holds as many bytes as it may. Nothing will be written; wait for completions.
+        /// The queue is at its size limit. The submission will not be written; wait for completions.
         case queueFull
         /// The thread has ended or is about to.
         case stopped
@@ -46,7 +48,7 @@ public final class LogThread: Sendable {
 
     private enum Work: Sendable {
         case items([LogItem], bytes: Int, round: UInt64?, @Sendable (Outcome) -> Void)
-        /// Something else that needs the log, between two batches.
+        /// Other work that needs the log, run between two batches.
         case visit(@Sendable (WriteAheadLog) throws(LogError) -> Void)
     }
 
@@ -55,7 +57,7 @@ public final class LogThread: Sendable {
         var bytes = 0
         var isStopping = false
         var isWaiting = false
-        /// Somebody waits for the next segment.
+        /// Whether a caller is waiting for the next segment.
         var isHurried = false
         var counters = LogCounters()
     }
@@ -69,9 +71,9 @@ public final class LogThread: Sendable {
     private let log: Mutex<WriteAheadLog?>
 
     /// - Parameters:
-    ///   - log: opened by the caller; from now on the thread's own.
-    ///   - fault: ``LogFault/acknowledgeBeforeDurable`` for the simulator's tests of itself, else none.
-    ///   - die: ends the process, with the log's last word; must not return to business.
+    ///   - log: opened by the caller. The thread owns it from now on.
+    ///   - fault: ``LogFault/acknowledgeBeforeDurable`` for the simulator's self-tests, otherwise none.
+    ///   - die: ends the process with the log's fatal error. Normal operation must not continue.
     public init(
         log: sending WriteAheadLog, settings: Settings = Settings(), fault: LogFault = .none,
         die: @escaping @Sendable (LogError) -> Void
@@ -82,7 +84,7 @@ public final class LogThread: Sendable {
         self.log = Mutex(log)
     }
 
-    /// Starts the thread; once.
+    /// Starts the thread. Call it once.
     public func start() {
         var thread = pthread_t()
         let code = pthread_create(
@@ -98,10 +100,11 @@ public final class LogThread: Sendable {
 
     // MARK: from any thread
 
-    /// Hands items over; those of one submission are written together and in order.
+    /// Queues items. Those of one submission are written together and in order.
     /// - Parameters:
-    ///   - round: once something of a round is refused, everything behind it of that round and of earlier ones is, too.
-    ///   - completion: runs on the log's thread, unless the process ends before; has to be quick.
+    ///   - round: once a submission is refused, all later submissions of that round and of earlier rounds are refused
+    ///     too.
+    ///   - completion: runs on the log's thread, unless the process ends first. It must be quick.
     public func submit(
         _ items: [LogItem], round: UInt64? = nil, completion: @escaping @Sendable (Outcome) -> Void
     ) -> Admission {
@@ -118,8 +121,8 @@ public final class LogThread: Sendable {
         return admission
     }
 
-    /// Runs `body` with the log, between two batches: compaction, questions. It holds up every group meanwhile. A fatal
-    /// error that it throws ends the thread; any other is its own to report.
+    /// Runs `body` with the log between two batches, for compaction or queries. This blocks every group meanwhile. A
+    /// fatal error from `body` ends the thread; `body` must report any other error itself.
     public func visit(_ body: @escaping @Sendable (WriteAheadLog) throws(LogError) -> Void) -> Admission {
         let (admission, wakes) = queue.withLock { queue in
             if queue.isStopping { return (Admission.stopped, false) }
@@ -131,12 +134,12 @@ public final class LogThread: Sendable {
         return admission
     }
 
-    /// The next segment is made ready without pauses, though batches wait for that.
+    /// Prepares the next segment without pauses, even if that delays batches.
     public func hurry() { queue.withLock { $0.isHurried = true } }
 
     public var counters: LogCounters { queue.withLock { $0.counters } }
 
-    /// Writes what waits, ends the thread and waits for its end; once, after ``start()``.
+    /// Writes the queued items, ends the thread and joins it. Call it once, after ``start()``.
     public func stop() {
         queue.withLock { queue in
             queue.isStopping = true
@@ -179,8 +182,8 @@ public final class LogThread: Sendable {
                 if queue.withLock({ $0.isStopping }) { break }
                 let isPaused = ContinuousClock.now < pauseEnd
                 if !isPaused, try prepare(log) {
-                    // Else every batch would wait for a piece until the segment is ready, and on all nodes at once: their logs
-                    // fill alike.
+                    // Without a pause, every batch would wait for a piece of zeroing until the segment is ready. That
+                    // would hit all nodes at once, because their logs fill at the same rate.
                     if queue.withLock({ !$0.work.isEmpty && !$0.isHurried }) { pauseEnd = .now + settings.idle }
                     continue
                 }
@@ -197,7 +200,7 @@ public final class LogThread: Sendable {
         if isMarkOpen { try log.syncMark() }
     }
 
-    /// What waits, up to the cap.
+    /// Takes the queued work, up to the batch size.
     private func take() -> [Work] {
         queue.withLock { queue in
             var bytes = 0
@@ -239,8 +242,8 @@ public final class LogThread: Sendable {
         return isUnfinished
     }
 
-    /// Entries wait while the disk is low, not only once the segments are used up: without room for snapshots the log
-    /// could never be cut again.
+    /// Entries are refused as soon as the disk is low, not only once the segments are used up: without space for
+    /// snapshots, the log could never be truncated again.
     private func append(_ items: [LogItem], to log: WriteAheadLog) throws(LogError) {
         if log.space == .reserve {
             for case .entries(_, let entries) in items where !entries.isEmpty { throw .reserve }
@@ -279,7 +282,7 @@ public final class LogThread: Sendable {
         }
     }
 
-    /// One submission was refused; the others shall not suffer for it.
+    /// Writes a batch's submissions separately after one was refused, so that the others can still succeed.
     private func writeOneByOne(
         _ batch: [Work], _ log: WriteAheadLog, _ refusedRound: inout UInt64
     ) throws(LogError) -> [@Sendable (Outcome) -> Void] {

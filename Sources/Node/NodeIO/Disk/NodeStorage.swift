@@ -4,13 +4,13 @@ public import Primitives
 
 /// The data directory of a node: opened, recovered, and written by a thread of its own.
 public struct NodeStorage: Sendable {
-    /// What the log held.
+    /// The contents of the log at the start.
     public let recovered: RecoveredLog
     /// The number of this start; higher than that of every earlier one.
     public let life: UInt64
     /// The shard map that this node followed last; nil before there was one.
     public let map: ShardMap?
-    /// The number that this directory was given when it was made: another one in its place has another.
+    /// The number that this directory got when it was created. A replacement directory has a different one.
     public let disk: UInt64
     /// The format that the directory named when it was opened.
     public let format: FormatVersion
@@ -23,10 +23,10 @@ public struct NodeStorage: Sendable {
     public let snapshotStorage: SnapshotThread
 
     /// Opens the directory, which is made when it does not exist, and starts the thread.
-    /// - Parameter die: ends the process after a failed sync or write: nothing may be assumed about the disk then, and
-    ///     the peers go on.
-    /// - Throws: ``DiskError`` or ``LogError`` when the directory is another node's, of an unknown format, damaged beyond
-    ///   use, or in use; it is then as it was.
+    /// - Parameter die: ends the process after a failed sync or write. The disk's state is unknown then, and the peers
+    ///   continue without this node.
+    /// - Throws: ``DiskError`` or ``LogError`` if the directory belongs to another node, has an unknown format, is
+    ///   damaged beyond use, or is in use. The directory is then unchanged.
     public init(
         directory: String, cluster: String, node: String, settings: LogSettings = LogSettings(),
         now: Instant, die: @escaping @Sendable (LogError) -> Void
@@ -60,22 +60,22 @@ public struct NodeStorage: Sendable {
         try identity.with(format: format.rawValue).store(on: try POSIXDisk(root: directory))
     }
 
-    /// Writes down the map of a cluster that this node has joined, before it follows it.
-    /// - Throws: ``DiskError``; the map is not kept then.
+    /// Stores the map of a cluster that this node has joined, before the node uses it.
+    /// - Throws: ``DiskError``; the map is then not stored.
     public func keep(_ map: ShardMap) throws {
         try SnapshotFiles(try POSIXDisk(root: directory)).keep(map)
     }
 
     private static let foundingNote = "founding"
 
-    /// Whether all founders have said that they know this directory for this node's.
+    /// Whether all founders have confirmed that this directory belongs to this node.
     /// - Throws: ``SnapshotError`` when that cannot be read.
     public var isKnownToFounders: Bool {
         get throws { try SnapshotStore(try POSIXDisk(root: directory)).kept(Self.foundingNote) != nil }
     }
 
-    /// Writes down that they have.
-    /// - Throws: ``DiskError``; they are asked again at the next start then.
+    /// Records that all founders have confirmed this directory.
+    /// - Throws: ``DiskError``; the founders are then queried again at the next start.
     public func noteKnownToFounders() throws {
         try SnapshotStore(try POSIXDisk(root: directory)).keep([1], as: Self.foundingNote)
     }
@@ -98,6 +98,6 @@ public struct NodeStorage: Sendable {
         try SnapshotStore(try POSIXDisk(root: directory)).keep(writer.bytes, as: Self.testClockNote)
     }
 
-    /// Writes what waits and ends the thread.
+    /// Writes the queued items and ends the thread.
     public func close() { thread.stop() }
 }

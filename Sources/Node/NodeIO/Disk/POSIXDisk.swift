@@ -127,7 +127,7 @@ public final class POSIXDisk: Disk {
         return .failedSync(path, reason: "\(String(cString: strerror(code))) (\(advice))")
     }
 
-    /// The error that the last call left.
+    /// Converts the `errno` of the last call.
     static func error(_ operation: String, _ path: String) -> DiskError {
         let code = errno
         if code == ENOSPC || code == EDQUOT { return .full(path) }

@@ -29,7 +29,7 @@ public final class LogThreadWriter: LogWriter {
 
     public func turnOver(done: @escaping @Sendable (UInt32?) -> Void) {
         _ = thread.visit { [thread] log throws(LogError) in
-            // No purge is done before the next segment is all zeros, and each vain try reads every snapshot.
+            // A purge cannot finish until the next segment is zeroed, and each failed attempt reads every snapshot.
             thread.hurry()
             done(try log.turnOver())
         }

@@ -17,7 +17,7 @@ public final class NIOEntityLoop: EntityLoop {
         _ = try? eventLoop.scheduleCallback(in: .microseconds(max(0, delay.microseconds)), handler: Alarm(work: work))
     }
 
-    /// Nobody waits for a timer or cancels it, so it needs none of the promise and closures of a scheduled task.
+    /// A timer is never awaited or cancelled, so it does not need the promise and closures of a scheduled task.
     private final class Alarm: NIOScheduledCallbackHandler, Sendable {
         private let work: @Sendable () -> Void
 

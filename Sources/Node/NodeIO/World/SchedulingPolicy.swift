@@ -7,9 +7,9 @@ public enum SchedulingPolicy {
 
     /// A thread that is woken waits for its turn instead of taking the processor from another one.
     ///
-    /// A node is many threads that wake each other for a few microseconds of work. On busy processors each then finds more to do
-    /// at once; on idle ones nothing changes. Threads that are made later inherit it. Where the kernel refuses, the node runs as
-    /// before.
+    /// A node is many threads that wake each other for a few microseconds of work. With this policy, each finds more
+    /// work at once on busy processors; on idle ones nothing changes. Later threads inherit it. If the kernel refuses,
+    /// the node keeps the default policy.
     public static func preferThroughput() {
         let threads = (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/task")) ?? []
         for thread in threads.compactMap({ pid_t($0) }) {

@@ -3,15 +3,15 @@ import Dispatch
 public import NodeLog
 import Synchronization
 
-/// The threads that read and write the snapshots and archives of a node, beside that of its log: a large file holds up no
-/// commit, and no page.
+/// The threads that read and write a node's snapshots and archives. They are separate from the log's thread, so that a
+/// large file delays no commit and no page read.
 public final class SnapshotThread: SnapshotStorage {
     private let files: Mutex<SnapshotFiles>
     private let reader: Mutex<ArchiveReader>
     private let queue = DispatchQueue(label: "tandem.snapshots", qos: .utility)
     private let reading = DispatchQueue(label: "tandem.archive")
 
-    /// - Parameters: disks of its own, on the data directory that the log has locked.
+    /// - Parameters: separate disk handles for the data directory, which the log has locked.
     public init(_ disk: sending any Disk, reading: sending any Disk) {
         files = Mutex(SnapshotFiles(disk))
         reader = Mutex(ArchiveReader(reading))

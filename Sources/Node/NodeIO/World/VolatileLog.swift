@@ -2,8 +2,8 @@ public import Cluster
 public import Primitives
 internal import Synchronization
 
-/// A log with one copy, counted and not kept: every record is committed at once, and a restart begins without a log,
-/// which is a forced recovery. For benchmarks of what lies above the log, and for tests.
+/// A single-copy log that counts records and does not store them. Every record is committed at once, and a restart
+/// begins without a log, which is a forced recovery. It serves tests, and benchmarks of the layers above the log.
 public final class VolatileLog: ShardLog {
     private let node: NodeID
     private let map: ShardMap
