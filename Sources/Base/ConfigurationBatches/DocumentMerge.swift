@@ -4,8 +4,9 @@ package import JSONDocuments
 package enum DocumentMerge {
     /// Merges as RFC 7396 does, and also merges each item of a list with the stored item that has the same key.
     ///
-    /// Stored parts can contradict new ones, as the `text` of an action whose `kind` changes. A top-level field in which
-    /// `problems` finds something after the merge is therefore taken from the patch alone, if that makes it valid.
+    /// Stored parts can contradict new ones, as the `text` of an action whose `kind` changes. A top-level field in
+    /// which `problems` finds something after the merge is therefore taken from the patch alone, if that makes it
+    /// valid.
     package static func merge(
         _ patch: JSONValue, into stored: JSONValue?, schema: Schema, problems: (JSONValue) -> [FieldProblem]
     ) -> JSONValue {

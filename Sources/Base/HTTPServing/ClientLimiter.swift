@@ -5,7 +5,8 @@ import Synchronization
 package final class ClientLimiter: Sendable {
     package enum Client: Hashable, Sendable {
         case subject(String)
-        /// A client without valid credentials. It cannot use up the limit of others behind the same proxy who have them.
+        /// A client without valid credentials. It cannot use up the limit of others behind the same proxy who have
+        /// them.
         case address(String)
     }
 

@@ -1,6 +1,7 @@
 package import HTTPTypes
 
-/// Reports a temporary failure to an `EventSource`, which reconnects after a stream ends but never after an error status.
+/// Reports a temporary failure to an `EventSource`, which reconnects after a stream ends but never after an error
+/// status.
 package enum EventSourceRetry {
     package static let contentType = "text/event-stream"
 

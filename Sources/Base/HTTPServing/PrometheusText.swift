@@ -46,7 +46,7 @@ package struct PrometheusText: Sendable {
         sample("\(name)_count", Double(buckets.total))
     }
 
-    /// Backslashes and line ends may not stand there as they are; in the value of a label quotes neither.
+    /// Escapes backslashes and line breaks, and in a label's value also quotes.
     private static func escaped(_ text: String, quotes: Bool) -> String {
         var escaped = ""
         for scalar in text.unicodeScalars {

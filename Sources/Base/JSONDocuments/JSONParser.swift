@@ -1,8 +1,8 @@
 /// Reads a JSON text strictly: valid UTF-8, no duplicate names, bounded depth and number of values.
 package struct JSONParser {
-    /// Containers inside each other.
+    /// The most levels of nested containers.
     package static let depthLimit = 32
-    /// Values in one text, containers included, unless its reader says otherwise.
+    /// The default limit on the values in one text, containers included.
     package static let usualValueLimit = 100_000
 
     /// Returns the most values of a body with this size limit: the usual limit for each MiB.
@@ -237,7 +237,8 @@ package struct JSONParser {
 }
 
 extension JSONParser {
-    /// Returns "line L, column C" for each JSON pointer into a valid text. A missing value has its container's location.
+    /// Returns "line L, column C" for each JSON pointer into a valid text. A missing value has its container's
+    /// location.
     package static func locations(of pointers: [String], in bytes: [UInt8]) -> [String] {
         let paths: [[String]] = pointers.map { pointer in
             pointer.split(separator: "/", omittingEmptySubsequences: false).dropFirst().map(String.init)

@@ -3,7 +3,7 @@ struct JSONWriter {
     private(set) var bytes: [UInt8] = []
     private static let digits = Array("0123456789abcdef".utf8)
 
-    /// Begins with room for a usual answer or event.
+    /// Reserves capacity for a typical response or event.
     init() { bytes.reserveCapacity(960) }
 
     mutating func write(_ value: JSONValue) {

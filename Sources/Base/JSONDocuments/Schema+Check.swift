@@ -1,9 +1,9 @@
 extension Schema {
     package static let unknownField = "unknown field"
     package static let notYetSupported = "not yet supported"
-    /// Errors told of one body; more would not help anybody.
+    /// The most problems that are reported for one body.
     package static let problemLimit = 100
-    /// Bytes of a time.
+    /// The longest time text, in bytes.
     private static let timeLimit = 128
 
     /// Everything that is wrong with a value, with pointers into it (RFC 6901).
@@ -124,7 +124,7 @@ extension Schema {
         }
     }
 
-    /// Tells of the alternative that fits best: the one with the fewest problems.
+    /// Reports the problems of the alternative that fits best: the one with the fewest.
     private func check(
         _ value: JSONValue, either schemas: [Schema], at pointer: String, _ problems: inout [FieldProblem]
     ) {
@@ -133,7 +133,7 @@ extension Schema {
             var found: [FieldProblem] = []
             schema.check(value, at: pointer, &found)
             if found.isEmpty { return }
-            // What is wrong deep inside fits better than a wrong type.
+            // An alternative with a problem deep inside fits better than one of the wrong type.
             let isDeeper =
                 found.contains { $0.pointer != pointer } && !(best?.contains { $0.pointer != pointer } ?? false)
             if best == nil || isDeeper { best = found }

@@ -71,14 +71,14 @@ extension Schema.Field {
 }
 
 extension String {
-    /// Whether all of it is as a pattern of the OpenAPI document says. The pattern is compiled each time.
+    /// Whether the whole text matches a pattern of the OpenAPI document. The pattern is compiled each time.
     package func fits(pattern: String) -> Bool {
         (try? Regex(pattern).matchingSemantics(.unicodeScalar).wholeMatch(in: self)) != nil
     }
 }
 
 extension JSONValue {
-    /// A schema that takes null, too, which stands for absence.
+    /// This schema extended to accept null, which stands for absence.
     fileprivate var orNull: JSONValue {
         if self["$ref"] != nil { return ["anyOf": [self, ["type": "null"]]] }
         guard case .object(let members) = self else { return self }

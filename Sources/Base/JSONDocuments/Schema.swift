@@ -1,12 +1,12 @@
-/// The shape of a JSON value: it checks what comes from outside, and becomes the OpenAPI document, so that the two
-/// cannot differ.
+/// The shape of a JSON value. It both validates input and generates the OpenAPI document, so that the two cannot
+/// differ.
 package indirect enum Schema: Sendable, Equatable {
     case flag
     case integer(ClosedRange<Int64>)
     /// - `step`: the value is a multiple of it.
     case number(ClosedRange<Double>, step: Double?)
     case text(TextRule)
-    /// One of some words; those in `later` are known but not supported by this version.
+    /// One of a set of strings. Those in `later` are known but not supported by this version.
     case choice([String], later: [String])
     /// - `unique`: the member (or, when empty, the item itself) that no two items share.
     case list(Schema, ClosedRange<Int>, unique: String?)
@@ -14,17 +14,18 @@ package indirect enum Schema: Sendable, Equatable {
     /// An object with free names.
     case map(TextRule, Schema, maximum: Int)
     case either([Schema])
-    /// RFC 3339, written only.
+    /// An RFC 3339 time. The format is only documented here, not validated.
     case time
     case anything
     /// A schema with a public name. It checks the same values, and OpenAPI refers to it as a component.
     case named(String, Schema)
 
-    /// What a text may be.
+    /// The constraints on a text.
     package struct TextRule: Sendable, Equatable {
         package var length: ClosedRange<Int>
         package var isIdentifier = false
-        /// What its reader takes besides, as a regular expression: written only.
+        /// A regular expression for the further rules that the text's reader applies. It is only documented here, not
+        /// validated.
         package var pattern: String?
 
         /// 1 to 64 characters of letters, digits, dot, underscore and hyphen.

@@ -25,7 +25,8 @@ public struct PhoneNumber: Sendable {
 
     /// The number of digits, with the calling code.
     private static let lengths = 6...15
-    /// From this length, digits that start with the country's own calling code more likely lack a + than a trunk prefix.
+    /// From this length, digits that start with the country's own calling code more likely lack a + than a trunk
+    /// prefix.
     private static let likelyInternationalLength = 12
     private static let zero = UInt8(ascii: "0")
 

@@ -1,6 +1,7 @@
 /// Splits UTF-8 text into the records of RFC 4180.
 ///
-/// Lines may also end in LF or CR alone, spaces around a cell are dropped, and a quote inside an unquoted cell is literal.
+/// Lines may also end in LF or CR alone, spaces around a cell are dropped, and a quote inside an unquoted cell is
+/// literal.
 struct CSVScanner {
     struct Record {
         /// The line on which the record starts.

@@ -1,4 +1,5 @@
-/// Reads a CSV file of any size piece by piece. It finds the encoding, the delimiter and the header as ``CSVTable`` does.
+/// Reads a CSV file of any size piece by piece. It finds the encoding, the delimiter and the header as ``CSVTable``
+/// does.
 public struct CSVStream {
     public struct Record: Sendable, Equatable {
         /// The line on which the record starts, counted from 1.

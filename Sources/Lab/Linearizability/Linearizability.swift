@@ -1,26 +1,26 @@
 /// Decides whether operations on one object could have taken effect one after another.
 ///
 /// An object is linearizable if every operation seems to take effect at one moment between its invocation and its
-/// response (Herlihy and Wing 1990). The search is that of Wing and Gong (1993) in Lowe's form (“Testing for
+/// response (Herlihy and Wing 1990). The search is Lowe's variant of Wing and Gong's (1993) (“Testing for
 /// linearizability”, 2017): operations take effect as late as possible, just before the response that needs them, and
-/// what was tried once is remembered. The first response that nothing explains ends the shortest prefix that is not
+/// visited configurations are memoized. The first response that nothing explains ends the shortest prefix that is not
 /// linearizable.
 ///
-/// The property is local: a history is linearizable if that of each object is. So histories are checked object by object,
-/// and the work grows with the concurrency at one object, not with the length of the history. With many operations of
-/// unknown outcome it can still grow exponentially, hence the limit.
+/// The property is local: a history is linearizable if that of each object is. So histories are checked object by
+/// object, and the work grows with the concurrency at one object, not with the length of the history. With many
+/// operations of unknown outcome it can still grow exponentially, hence the limit.
 public enum Linearizability {
     /// Steps of the model and comparisons of states for one object, before the search gives up.
     public static let workLimit = 1_000_000
     /// The same for each of the searches for evidence, of which there are at most ``evidenceLimit``.
     public static let evidenceWorkLimit = 20_000
-    /// Longest prefix, in answered operations, of which the operations that matter are looked for.
+    /// The longest prefix, in completed operations, that is reduced to the operations that matter.
     public static let evidenceLimit = 200
 
     public enum Verdict: Sendable, Equatable {
-        /// There is an order that explains every answer.
+        /// There is an order that explains every response.
         case linearizable
-        /// No order explains the answer of this operation together with all answers before it.
+        /// No order explains this operation's response together with all earlier responses.
         case violated(at: Int)
         /// The limit was reached first; nothing is known.
         case undecided
@@ -37,12 +37,13 @@ public enum Linearizability {
         return search.run()
     }
 
-    /// The operations whose answers contradict each other, among those up to the response that ended the prefix.
+    /// Returns the operations whose responses contradict each other, among those up to the response that ended the
+    /// prefix.
     ///
-    /// One answer after the other is forgotten, the newest first, as long as the rest still contradicts itself. Of a
-    /// prefix longer than ``evidenceLimit`` all answered operations are given.
+    /// Responses are dropped one by one, newest first, as long as the rest is still contradictory. For a prefix longer
+    /// than ``evidenceLimit``, all completed operations are returned.
     /// - Parameter last: the operation that ``check(_:operations:workLimit:)`` named.
-    /// - Returns: ascending indices, `last` among them; nothing if `last` names no answered operation.
+    /// - Returns: ascending indices, `last` among them; nothing if `last` names no completed operation.
     public static func evidence<Model: SequentialModel>(
         _ model: Model, of operations: [TimedOperation<Model>], upTo last: Int
     ) -> [Int] {

@@ -1,14 +1,14 @@
 /// The search for an order, depth first over the responses.
 ///
-/// At each response the operation that it answers must have taken effect; the search lets it, or first another one that
-/// is under way. A way that was visited before at the same response is not followed again, so the search ends; the
-/// latest response that it reached and never passed ends the shortest prefix without an order.
+/// At each response, its operation must have taken effect. The search applies that operation, or first another one that
+/// is in flight. A configuration that was already visited at the same response is not explored again, so the search
+/// terminates. The latest response that it reached and never passed ends the shortest prefix without a valid order.
 struct LinearizationSearch<Model: SequentialModel> {
     typealias Way = LinearizationWay<Model.State>
 
     private struct Response {
         var operation: Int
-        /// Ascending indices of what was invoked and not answered before; the operation itself among them.
+        /// The ascending indices of the operations that are in flight at this response, including its own.
         var inFlight: [Int]
     }
 
@@ -18,7 +18,7 @@ struct LinearizationSearch<Model: SequentialModel> {
     private let limit: Int
     private var work = 0
     private var visited: [VisitedWays<Model.State>]
-    /// Still to follow: a response, and a way that explains all before it.
+    /// The stack to explore: each entry is a response, and a configuration that explains all earlier ones.
     private var open: [(response: Int, way: Way)] = []
 
     init(_ model: Model, _ operations: [TimedOperation<Model>], limit: Int) {
@@ -41,7 +41,7 @@ struct LinearizationSearch<Model: SequentialModel> {
         return .violated(at: responses[latest].operation)
     }
 
-    /// Puts what may come next on the stack, the most likely last.
+    /// Pushes the possible next steps on the stack, the most likely last.
     private mutating func follow(_ place: Int, _ way: Way) {
         let wanted = responses[place].operation
         if let position = way.taken.firstIndex(of: wanted) {
@@ -62,7 +62,7 @@ struct LinearizationSearch<Model: SequentialModel> {
 
     private mutating func take(_ index: Int, _ place: Int, _ way: Way) {
         for state in step(way, index) {
-            // What may never have happened and would change nothing is best left out.
+            // Skip an operation that may never have happened and would change nothing.
             if operations[index].completed == nil, state == way.state { continue }
             var next = way
             next.state = state
@@ -85,7 +85,7 @@ struct LinearizationSearch<Model: SequentialModel> {
         open.append((place, way))
     }
 
-    /// In the order of time; invocations come before responses of the same time, as only a gap between them is an order.
+    /// Sorts by time. At equal times invocations come before responses, because only a gap orders two operations.
     private static func responses(of operations: [TimedOperation<Model>]) -> [Response] {
         var events: [(time: Int64, kind: Int, operation: Int)] = []
         for (index, operation) in operations.enumerated() {

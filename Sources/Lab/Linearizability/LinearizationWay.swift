@@ -1,7 +1,7 @@
-/// One way to explain a history up to a moment (Lowe: a configuration).
+/// One possible explanation of a history up to some moment, which Lowe calls a configuration.
 struct LinearizationWay<State: Hashable> {
     var state: State
-    /// Ascending indices of operations that took effect and are not answered yet.
+    /// Ascending indices of operations that took effect and have no response yet.
     var taken: [Int] = []
     /// Ascending indices of operations of unknown outcome that took effect.
     var used: [Int] = []
@@ -10,7 +10,7 @@ struct LinearizationWay<State: Hashable> {
 }
 
 extension [Int] {
-    /// These, ascending, with one more in its place.
+    /// Returns this ascending list with one more element.
     func inserting(_ element: Int) -> [Int] {
         var copy = self
         copy.insert(element, at: firstIndex { $0 > element } ?? endIndex)

@@ -1,4 +1,5 @@
-/// What an object would do if its operations came one after another: the specification that a history is held against.
+/// The behaviour of an object whose operations run one after another: the specification that a history is checked
+/// against.
 ///
 /// Steps may have several outcomes, since clients see only a part of what decides them: ``step(_:_:_:)`` gives every
 /// state that the object may be in afterwards. A model must allow a step of unknown output wherever it allows it with
@@ -12,7 +13,7 @@ public protocol SequentialModel: Sendable {
     var initial: State { get }
 
     /// Every state after an operation that was carried out in `state`.
-    /// - Parameter output: what the client was answered; `nil` if it has no answer.
-    /// - Returns: no state if the object would not have answered this; the order of the states is of no matter.
+    /// - Parameter output: the client's response; `nil` if there was none.
+    /// - Returns: the states in any order; none if the object could not have given this response.
     func step(_ state: State, _ input: Input, _ output: Output?) -> [State]
 }

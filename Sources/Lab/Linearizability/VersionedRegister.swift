@@ -1,6 +1,6 @@
-/// The model of a value with a version: what a configuration entity with `ETag` and `If-Match` is to its clients.
+/// The model of a versioned value: a configuration document with `ETag` and `If-Match`, as its clients see it.
 ///
-/// Every successful write raises the version by one. A plain register is this with versions left out of the answers.
+/// Every successful write raises the version by one. A plain register is this with versions left out of the responses.
 public struct VersionedRegister: SequentialModel {
     public struct State: Hashable, Sendable {
         public var value: Int
@@ -17,9 +17,9 @@ public struct VersionedRegister: SequentialModel {
     }
 
     public enum Output: Sendable, Equatable {
-        /// What a read showed; the version only where it was told.
+        /// The result of a read, with the version if the response had one.
         case value(Int, version: Int?)
-        /// A write had its effect, and this is the new version where it was told.
+        /// A successful write, with the new version if the response had one.
         case written(version: Int?)
         /// The condition of a write did not hold: no effect.
         case mismatch

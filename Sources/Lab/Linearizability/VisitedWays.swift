@@ -1,19 +1,19 @@
-/// The ways that a search has come by at one event, without those that another one makes needless.
+/// The configurations that a search has visited at one event, without those that another one subsumes.
 ///
-/// Of two ways that differ only in the operations of unknown outcome that were used up, the one that used fewer can do
-/// whatever the other can.
+/// If two configurations differ only in the operations of unknown outcome that they have used, the one that used fewer
+/// subsumes the other.
 struct VisitedWays<State: Hashable> {
     private struct Key: Hashable {
         var state: State
         var taken: [Int]
     }
 
-    /// None of the sets of one key is a part of another.
+    /// No set of one key is a subset of another.
     private var used: [Key: [[Int]]] = [:]
 
-    /// Notes a way.
+    /// Records a configuration.
     /// - Parameter work: is raised by the number of comparisons.
-    /// - Returns: `false` if the way, or one that can do as much, was there already.
+    /// - Returns: `false` if this configuration, or one that subsumes it, was already visited.
     mutating func insert(_ way: LinearizationWay<State>, work: inout Int) -> Bool {
         let key = Key(state: way.state, taken: way.taken)
         guard let known = used[key] else {

@@ -1,9 +1,9 @@
 public import Primitives
 public import Routing
 
-/// Interactions that nobody wrote down one by one: they come as by chance, at a rate, and the same seed draws the same.
+/// Generated interactions, which arrive at random at a given rate. The same seed gives the same interactions.
 public struct Arrivals: Sendable {
-    /// How long something takes.
+    /// A distribution of durations.
     public struct Length: Sendable {
         public enum Shape: String, Sendable, CaseIterable {
             case fixed
@@ -21,13 +21,13 @@ public struct Arrivals: Sendable {
         }
     }
 
-    /// In front of the number that each interaction gets: `calls-1`.
+    /// The prefix of each interaction's number, as in `calls-1`.
     public var id: String
     public var queue: QueueID
     public var media = MediaType.voice
     public var from = Instant.zero
     public var until: Instant
-    /// Poisson arrivals, so many in the mean.
+    /// The mean rate of the Poisson arrivals.
     public var perHour: Double
     public var priority: Int32 = 0
     public var skills: [SkillRequest] = []
@@ -44,10 +44,10 @@ public struct Arrivals: Sendable {
         self.handle = handle
     }
 
-    /// So many come in the mean.
+    /// The expected number of arrivals.
     var expected: Double { perHour * max(0, (until - from).seconds) / 3_600 }
 
-    /// What came, in its order.
+    /// Returns the generated interactions in order of arrival.
     public func drawn(seed: UInt64) -> [Scenario.Interaction] {
         var dice = SeededRandom(seed: StableHash.combine(seed, StableHash.of(id)))
         let gap = Length(.exponential, mean: TimeSpan(microseconds: Int64(3.6e9 / max(perHour, 1e-3))))
@@ -81,7 +81,8 @@ extension Arrivals.Length {
         return TimeSpan(microseconds: Int64(-Self.logarithm(chance) * Double(mean.microseconds) / count))
     }
 
-    /// The natural logarithm, the same on every machine: by the exponent, and for the rest by the series of its area tangent.
+    /// The natural logarithm, identical on every machine: computed from the exponent, and for the significand from the
+    /// series of artanh.
     static func logarithm(_ number: Double) -> Double {
         let rest = number.significand
         let ratio = (rest - 1) / (rest + 1)

@@ -4,7 +4,7 @@ internal import Routing
 internal import RuleDocuments
 
 extension Scenario {
-    /// What is wrong with a scenario file, with the places.
+    /// The problems of a scenario file, with their locations.
     package struct Unreadable: Error, CustomStringConvertible {
         package let problems: [FieldProblem]
         /// One line for each problem.
@@ -26,10 +26,10 @@ extension Scenario {
         }
     }
 
-    /// Values in one file: a day of a large centre.
+    /// The most values in one file: enough for a day of a large centre.
     private static let valueLimit = 20_000_000
 
-    /// Reads a file; `expect` is what it expects, where it says so.
+    /// Reads a file. `expect` holds the expected result, if the file has one.
     package static func read(_ bytes: [UInt8]) throws(Unreadable) -> (scenario: Scenario, expect: JSONValue?) {
         let file: JSONValue
         do throws(JSONParser.Failure) {
@@ -47,7 +47,7 @@ extension Scenario {
     }
 }
 
-/// One reading of a file that has the right shape: names are resolved, what contradicts itself is noted.
+/// Reads a file that has passed its schema: resolves names and records contradictions.
 struct ScenarioReading {
     private static let drawnLimit = 2e6
 

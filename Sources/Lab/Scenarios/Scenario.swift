@@ -1,7 +1,7 @@
 public import Primitives
 public import Routing
 
-/// A stretch of a contact centre's life: what is configured, who works, what comes, and what is done when.
+/// A period in a contact centre: its configuration, its agents, the arriving interactions and timed actions.
 ///
 /// Times count from 0, the beginning. The format of the file: `docs/scenarios.md`.
 public struct Scenario: Sendable {
@@ -41,7 +41,7 @@ public struct Scenario: Sendable {
         public var presence = Presence.available
         public var onQueue = true
         public var idleSince = Instant.zero
-        /// Work in hand at the beginning, with its end.
+        /// The work that is assigned at the start, with its end time.
         public var busyUntil: [Busy] = []
         public var reconnect = TimeSpan.seconds(120)
 
@@ -107,7 +107,7 @@ public struct Scenario: Sendable {
         }
     }
 
-    /// How agents answer; who is not named accepts at once.
+    /// How agents answer offers. An agent who is not listed accepts at once.
     public struct Answers: Sendable {
         public struct Pair: Sendable, Hashable {
             public var agent: AgentID
@@ -130,10 +130,10 @@ public struct Scenario: Sendable {
         public init() {}
     }
 
-    /// Something that somebody does at a time.
+    /// An action at a given time.
     public struct Control: Sendable {
         public enum Action: Sendable {
-            /// nil: as it is.
+            /// nil leaves the value unchanged.
             case presence(AgentID, Presence?, onQueue: Bool?)
             case connection(AgentID, isLost: Bool)
             case utilization(AgentID, Utilization)
@@ -154,7 +154,7 @@ public struct Scenario: Sendable {
         }
     }
 
-    /// What is changed of a waiting or ringing interaction; nil leaves it.
+    /// The changes to a waiting or ringing interaction; nil leaves a field unchanged.
     public struct Edit: Sendable {
         public var priority: Int32?
         public var skills: [SkillRequest]?
@@ -182,7 +182,7 @@ public struct Scenario: Sendable {
         public var keepsAge = false
         public var priority: Int32?
         public var skills: [SkillRequest]?
-        /// In place of what is left of the first handle time.
+        /// Replaces the rest of the original handle time.
         public var handle: TimeSpan?
 
         public init(

@@ -3,7 +3,7 @@ internal import Primitives
 internal import Routing
 internal import RuleDocuments
 
-/// What somebody does at a time.
+/// Reads the timed actions.
 extension ScenarioReading {
     mutating func control(_ value: JSONValue, _ pointer: String) -> Scenario.Control? {
         let at = Instant.zero + (value["at"].flatMap(RuleReading.span) ?? .zero)
@@ -20,7 +20,7 @@ extension ScenarioReading {
         return action.map { Scenario.Control(at: at, action: $0) }
     }
 
-    /// The one group of members that is there; a control does one thing.
+    /// Returns the one group of members that is present, since a control does only one thing.
     private mutating func chosen(_ groups: [[String]], in value: JSONValue, _ pointer: String) -> Int? {
         let found = groups.indices.filter { groups[$0].contains { value[$0] != nil } }
         let known = Set(groups.joined()).union(["at", "agent", "interaction"])

@@ -31,8 +31,8 @@ extension ScenarioResult {
         .object(values.sorted { $0.key < $1.key }.map { JSONValue.Member($0.key, json($0.value)) })
     }
 
-    /// Where this result is not what was expected: one line for each. Keys that `expected` lacks are not compared; of the
-    /// statistics only the named figures are.
+    /// Returns one line for each difference from the expected result. Keys that `expected` lacks are not compared, and
+    /// neither are statistics that it does not name.
     package func differences(from expected: JSONValue) -> [String] {
         let found = json
         return (expected.members ?? []).flatMap { member -> [String] in

@@ -1,7 +1,7 @@
 public import Primitives
 public import Routing
 
-/// What became of a scenario. Lists are by time; within one instant in the order in which things happened.
+/// The result of a scenario. Lists are ordered by time, and within one instant by occurrence.
 public struct ScenarioResult: Sendable, Equatable {
     /// Something that happened to an interaction at an agent.
     public struct Moment: Sendable, Equatable {
@@ -46,7 +46,7 @@ public struct ScenarioResult: Sendable, Equatable {
         }
     }
 
-    /// A control that was answered with an error.
+    /// A control that was refused with an error.
     public struct Refusal: Sendable, Equatable {
         public var at: Instant
         public var interaction: String
@@ -83,9 +83,9 @@ public struct ScenarioResult: Sendable, Equatable {
     public var breaches: [Moment] = []
     public var completed: [String: Instant] = [:]
     public var ended: [String: End] = [:]
-    /// Seconds as told at arrival; a nil value where nothing can be told.
+    /// The estimated wait at arrival, in seconds; a nil value if there was no estimate.
     public var estimates: [String: Double?] = [:]
-    /// The seconds within which eight of ten waits are to end, as told beside each estimate.
+    /// The range of seconds that comes with each estimate, in which eight of ten waits should end.
     public var estimateRanges: [String: ClosedRange<Double>] = [:]
     public var agentStatus: [StatusChange] = []
     public var refused: [Refusal] = []
@@ -93,7 +93,7 @@ public struct ScenarioResult: Sendable, Equatable {
 
     public init() {}
 
-    /// How much it tells; the run ends with the last event that adds to it.
+    /// The number of entries. The run ends with the last event that adds one.
     package var momentCount: Int {
         offers.count + starts.count + unanswered.count + declined.count + abandoned.count + ended.count
             + agentStatus.count + refused.count + breaches.count

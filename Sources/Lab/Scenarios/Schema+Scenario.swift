@@ -155,7 +155,7 @@ extension Schema {
                 unique: nil)),
     ])
 
-    /// A number is a mean without chance.
+    /// A plain number is a fixed duration.
     private static let length = Schema.either([
         seconds, .object([.required("mean", seconds), .required("shape", choice(of: Arrivals.Length.Shape.self))]),
     ])

@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// The laboratory of Tandem: plays a centre against a cluster, and checks what was seen.
+/// Tandem's test tool: runs a centre against a cluster, and checks what the clients observed.
 @main
 struct TandemLab: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,7 +1,7 @@
 import COpenSSL
 public import Primitives
 
-/// What a certificate says, for people and for checks.
+/// The contents of a certificate, for display and for checks.
 public struct CertificateDetails: Sendable, Equatable {
     public let subject: String
     public let issuer: String

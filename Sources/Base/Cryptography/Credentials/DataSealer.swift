@@ -1,9 +1,10 @@
 import COpenSSL
 public import Primitives
 
-/// Seals with OpenSSL's AES-256-GCM (AES-128-GCM for a short key): 12 random bytes, the content, 16 bytes that prove it whole.
+/// Encrypts with OpenSSL's AES-256-GCM (AES-128-GCM for a short key). The result is a random 12-byte nonce, the
+/// ciphertext and a 16-byte authentication tag.
 ///
-/// A key may seal 2^32 contents before two of the random numbers are likely to be the same (NIST SP 800-38D, 8.3).
+/// A key may encrypt 2^32 messages before a repeated nonce becomes too likely (NIST SP 800-38D, 8.3).
 public struct DataSealer: Sealer {
     private static let (keySize, shortKeySize, nonceSize, proofSize) = (32, 16, 12, 16)
     /// EVP_CTRL_AEAD_GET_TAG and EVP_CTRL_AEAD_SET_TAG.

@@ -1,4 +1,4 @@
-/// What stands for a text that is not to be read (SHA-256).
+/// The SHA-256 digest of a text, for use where the text itself must not be readable.
 public enum Digest {
     public static let size = 32
 

@@ -1,6 +1,6 @@
 import COpenSSL
 
-/// A private or public key in OpenSSL's hands.
+/// A private or public key that OpenSSL holds.
 // Proof: the key is never changed after `init`, and OpenSSL allows concurrent use of an unchanging `EVP_PKEY`, whose
 // reference count is atomic.
 final class OpenSSLKey: @unchecked Sendable {

@@ -3,7 +3,7 @@ import Glibc
 
 /// PEM texts and their files. Files that exist are never overwritten; private keys are readable by their owner only.
 enum PEMFile {
-    /// Larger files are no certificates of ours.
+    /// A larger file is not a valid certificate file.
     static let sizeLimit = 1 << 20
 
     static func read(_ path: String) throws(CredentialError) -> [UInt8] {

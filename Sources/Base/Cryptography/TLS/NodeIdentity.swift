@@ -1,6 +1,6 @@
 public import Primitives
 
-/// What a node certificate says: which node of which cluster, written as `tandem://<cluster>/node/<id>`.
+/// The identity in a node certificate: its cluster and node, written as `tandem://<cluster>/node/<id>`.
 public struct NodeIdentity: Sendable, Hashable, CustomStringConvertible {
     public let cluster: String
     public let node: NodeID

@@ -1,6 +1,6 @@
 public import Primitives
 
-/// Whom a TLS connection must find at its other end, beyond a certificate that leads to the trusted authority.
+/// The identity that a TLS peer must have, in addition to a certificate that leads to the trusted authority.
 public enum PeerExpectation: Sendable, Equatable {
     /// No certificate is asked of the peer: an HTTPS server and its clients.
     case anonymous

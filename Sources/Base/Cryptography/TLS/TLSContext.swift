@@ -3,10 +3,10 @@ public import Primitives
 
 /// The certificates and rules for many TLS connections, without session resumption.
 ///
-/// Immutable: to rotate certificates make a new context and give it to what makes connections; those that exist keep
-/// the old one. Safe to share between loops.
-// Proof: the `SSL_CTX` is changed only in `make`, before anybody else has it. Later it is only given to `SSL_new`,
-// which OpenSSL documents as safe from several threads, and freed when the last reference is gone.
+/// It is immutable. To rotate certificates, create a new context for new connections; existing ones keep the old
+/// context. Safe to share between loops.
+// Proof: the `SSL_CTX` is changed only in `make`, before it is shared. Later it is only given to `SSL_new`, which
+// OpenSSL documents as safe from several threads, and freed when the last reference is gone.
 public final class TLSContext: @unchecked Sendable {
     enum Use: Sendable {
         case cluster(String)
@@ -16,7 +16,7 @@ public final class TLSContext: @unchecked Sendable {
 
     let pointer: OpaquePointer
     let use: Use
-    /// What this side's own node certificate says; nil for contexts that are not for a cluster.
+    /// The identity in this side's own node certificate; nil for contexts that are not for a cluster.
     public let identity: NodeIdentity?
 
     private init(pointer: OpaquePointer, use: Use, identity: NodeIdentity?) {

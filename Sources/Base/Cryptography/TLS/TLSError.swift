@@ -20,13 +20,13 @@ public enum TLSError: Error, Sendable, Equatable, CustomStringConvertible {
     case refusedByPeer(String)
     /// The handshake did not end in time.
     case handshakeTimedOut
-    /// The connection ended without the peer's notice: bytes may be missing.
+    /// The connection ended without the peer's `close_notify`, so bytes may be missing.
     case truncated
     /// More was written before the handshake ended than may be held back.
     case tooMuchHeldBack(Int)
     /// A write of something that TLS cannot carry, such as a file region.
     case unsupportedWrite
-    /// Any other failure, in OpenSSL's words.
+    /// Any other failure, with OpenSSL's message.
     case failed(String)
 
     public var description: String {

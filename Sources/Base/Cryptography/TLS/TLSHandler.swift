@@ -3,11 +3,11 @@ public import Primitives
 
 /// TLS for one channel: ciphertext towards the socket, `ByteBuffer`s of plain text towards the handlers above.
 ///
-/// Stands first in the pipeline. `channelActive` is held back until the peer is verified, so that nothing above ever
+/// It comes first in the pipeline. `channelActive` is held back until the peer is verified, so that nothing above ever
 /// sees an unverified peer; what is written earlier waits, up to ``heldBackLimit``. All writes of one flush are joined
-/// into records of at most 16 KiB. A connection that ends without the peer's notice gives ``TLSError/truncated``.
-/// Errors are fired up the pipeline; the handler closes the channel itself, after its alert is out.
-/// The channel's writability is the back-pressure: TLS keeps nothing once a flush has been made.
+/// into records of at most 16 KiB. A connection that ends without the peer's `close_notify` gives
+/// ``TLSError/truncated``. Errors are fired up the pipeline; the handler closes the channel itself, after its alert is
+/// out. The channel's writability is the back-pressure: the handler buffers nothing after a flush.
 public final class TLSHandler: ChannelDuplexHandler {
     public typealias InboundIn = ByteBuffer
     public typealias InboundOut = ByteBuffer
@@ -27,7 +27,7 @@ public final class TLSHandler: ChannelDuplexHandler {
         case idle
         case handshaking
         case up
-        /// Goodbye said or heard; only the channel's end is missing.
+        /// `close_notify` was sent or received, and the channel has yet to close.
         case closing
         case failed
         /// The session went to another channel; this one only closes.
@@ -61,7 +61,7 @@ public final class TLSHandler: ChannelDuplexHandler {
         state = .idle
     }
 
-    /// Goes on with a session whose handshake was done on another channel.
+    /// Continues a session whose handshake was done on another channel.
     package init(continuing session: TLSSession) {
         self.session = session
         timeout = Self.handshakeTimeout
@@ -71,7 +71,7 @@ public final class TLSHandler: ChannelDuplexHandler {
     /// The peer's node identity, once it is verified; nil for peers without a certificate.
     public var peer: NodeIdentity? { session.peer }
 
-    /// Gives the session away. This handler's channel must then be closed; no notice is sent on it.
+    /// Hands the session over. This handler's channel must then be closed; no `close_notify` is sent on it.
     package func release() -> TLSSession {
         state = .released
         return session
@@ -144,7 +144,7 @@ public final class TLSHandler: ChannelDuplexHandler {
     }
 
     public func channelReadComplete(context: ChannelHandlerContext) {
-        // Without this a reader that asks for each read itself would wait for ever behind half a record.
+        // Without this, a reader that requests each read itself would wait for ever after half a record.
         if !didDeliver, state == .up { context.read() }
         didDeliver = false
         if state != .handshaking { context.fireChannelReadComplete() }
@@ -202,8 +202,8 @@ public final class TLSHandler: ChannelDuplexHandler {
         if state == .up { encrypt(context) }
     }
 
-    /// Encrypts and sends what is held. A flush from inside (by somebody who hears that the channel's writability
-    /// changed) must not put its bytes between the pieces of this one, so it only marks that there is more.
+    /// Encrypts and sends the buffered data. A re-entrant flush (from a handler that reacts to a change of writability)
+    /// must not put its bytes between the pieces of this one, so it only marks that there is more.
     private func encrypt(_ context: ChannelHandlerContext) {
         guard !isEncrypting else { return }
         isEncrypting = true
@@ -304,8 +304,8 @@ public final class TLSHandler: ChannelDuplexHandler {
         context.flush()
     }
 
-    /// Sends the alert, tells the handlers above, and closes once the peer had the chance to read the alert: a socket
-    /// closed with unread bytes in it is reset, and the reset would overtake the alert.
+    /// Sends the alert, notifies the handlers above, and closes once the peer had the chance to read the alert: a
+    /// socket closed with unread bytes in it is reset, and the reset would overtake the alert.
     private func fail(_ context: ChannelHandlerContext, _ error: TLSError) {
         guard state == .handshaking || state == .up else { return }
         state = .failed

@@ -1,20 +1,20 @@
 import COpenSSL
 import NIOCore
 
-/// One TLS connection between memory: ciphertext goes in and comes out by `feed` and `drain`, plain text by `read` and
-/// `write`. Not thread-safe: used on one loop at a time.
+/// One TLS connection over memory buffers. `feed` and `drain` move ciphertext, and `read` and `write` move plain text.
+/// It is not thread-safe, and is used on one loop at a time.
 package final class TLSSession {
     enum Side {
         case accepting
         case connecting
     }
 
-    /// What a step came to.
+    /// The result of a step.
     enum Progress: Equatable {
         case done
         /// More of the peer's bytes are needed.
         case waiting
-        /// The peer said that it will send no more.
+        /// The peer has sent `close_notify`.
         case closed
         case failed(TLSError)
     }
@@ -63,7 +63,7 @@ package final class TLSSession {
                 throw .configuration("'\(host)' is no usable host name")
             }
         case .node:
-            // The identity is judged inside the certificate check, so that a refusal reaches the peer as an alert.
+            // The identity is checked inside the certificate check, so that a refusal reaches the peer as an alert.
             guard tandem_ssl_set_owner(ssl, Unmanaged.passUnretained(self).toOpaque()) == 1 else {
                 throw .configuration("out of memory for a connection")
             }
@@ -132,7 +132,7 @@ package final class TLSSession {
         return result == 1 ? .done : progress(after: result)
     }
 
-    /// Appends all plain text that can be had to `buffer`; never answers `done`.
+    /// Appends all available plain text to `buffer`. Never returns `done`.
     func read(into buffer: inout ByteBuffer) -> Progress {
         while true {
             var result: Int32 = 0
@@ -143,7 +143,7 @@ package final class TLSSession {
                 return result == 1 ? count : 0
             }
             if result != 1 { return progress(after: result) }
-            // With nothing left on either side of OpenSSL, another call could only say so.
+            // With nothing buffered on either side of OpenSSL, another call would only ask for more input.
             if BIO_ctrl_pending(input) == 0, SSL_has_pending(ssl) == 0 { return .waiting }
         }
     }
@@ -157,7 +157,7 @@ package final class TLSSession {
         return result == 1 ? .done : progress(after: result)
     }
 
-    /// Queues the notice that this side sends no more.
+    /// Queues `close_notify`.
     func sayGoodbye() {
         ERR_clear_error()
         _ = SSL_shutdown(ssl)

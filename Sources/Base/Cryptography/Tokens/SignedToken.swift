@@ -1,6 +1,7 @@
 import Primitives
 
-/// A JSON Web Signature in compact form (RFC 7515), parsed but not verified. ``JSONWebKeySet/verify(_:)`` returns its payload.
+/// A JSON Web Signature in compact form (RFC 7515), parsed but not verified. ``JSONWebKeySet/verify(_:)`` returns its
+/// payload.
 public struct SignedToken: Sendable {
     /// The longest token, in bytes. One that lists 200 groups has about 11 KiB.
     public static let sizeLimit = 32 << 10

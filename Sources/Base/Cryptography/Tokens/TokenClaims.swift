@@ -1,8 +1,8 @@
 public import Primitives
 
-/// What a token says about its bearer.
+/// The claims of a token about its bearer.
 public struct TokenClaims: Sendable, Equatable {
-    /// Who it is; in an agent's token, the agent's id.
+    /// The bearer's identity; in an agent's token, the agent's id.
     public var subject: String
     public var roles: [String]
     public var divisions: [String]

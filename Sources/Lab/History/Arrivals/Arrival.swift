@@ -1,4 +1,4 @@
-/// One interaction of an arrival file: who comes when, wants what, waits how long, takes how long.
+/// One interaction of an arrival file: its arrival time, its requirements, its patience and its handle time.
 public struct Arrival: Sendable, Equatable {
     /// A skill that the interaction asks for.
     public struct Skill: Sendable, Equatable {

@@ -21,10 +21,10 @@ public struct ArrivalFile: Sendable, Equatable {
         arrivals.sort { $0.at < $1.at }
     }
 
-    /// The first `count` interactions; where the file is too short, it begins again behind its end.
+    /// Returns the first `count` interactions. A file that is too short is repeated.
     public func first(_ count: Int) -> [Arrival] {
         guard let last = arrivals.last else { return [] }
-        // One mean distance lies between the end of one round and the start of the next.
+        // Rounds are separated by the mean gap between arrivals.
         let round = last.at + last.at / Double(arrivals.count)
         return (0..<max(0, count)).map { number in
             var arrival = arrivals[number % arrivals.count]

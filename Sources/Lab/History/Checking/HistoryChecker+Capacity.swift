@@ -1,13 +1,13 @@
-/// Promise 3: no offer takes an agent over its limits.
+/// Guarantee 3: no offer takes an agent over its limits.
 extension HistoryChecker {
-    /// A span in which an agent certainly had something in hand: from its ring to the answer that was no, or to the
-    /// moment somebody asked for the end of the work.
+    /// A period in which an agent certainly had work assigned: from the alert to the decline, or to the first request
+    /// to end the work.
     struct Holding {
         var agent: String
         var mediaType: String
         var conversation: String
         var span: Range<Int64>
-        /// The ring, and the answer to it.
+        /// The alert and the agent's answer.
         var evidence: [Line]
     }
 
@@ -24,7 +24,7 @@ extension HistoryChecker {
         return found
     }
 
-    /// The first moment of too much, if there is one: one violation an agent is enough to look into.
+    /// Finds the first overload, if any. One violation for each agent is enough to investigate.
     private func overloads(
         of agent: String, _ holdings: [Holding], _ limits: [String: HistoryRecord.Limit]
     ) -> [HistoryViolation] {
@@ -69,7 +69,7 @@ extension HistoryChecker {
                     agent: work.agent, mediaType: mediaType, conversation: work.conversation, span: start..<end,
                     evidence: evidence))
         }
-        // An offer that was accepted as well is counted above, and found elsewhere.
+        // An offer that was also accepted is counted above, and another check reports it.
         for offer in index.offers.values where Self.firstAcknowledged(offer.accepts) == nil {
             guard let declined = Self.firstAcknowledged(offer.declines), let agent = declined.record.agent,
                 let alert = offer.alerts.first(where: { $0.record.agent == agent }),
@@ -91,7 +91,7 @@ extension HistoryChecker {
         var times = conversation?.releases.map(\.record.invoked) ?? []
         if let absence = index.absence(during: work) { times.append(absence) }
         let ended = conversation?.reads.contains { $0.record.outcome == .ok && $0.record.state == Self.endedState }
-        // It ended without anybody here asking for it: from the accept on, nothing is certain.
+        // It ended without a recorded request, so nothing is certain after the accept.
         if times.isEmpty, ended == true { return work.accept.record.completed }
         return times.min() ?? .max
     }

@@ -1,4 +1,5 @@
-/// Promise 1: an acknowledged conversation is never lost, and ends once, for a reason that somebody gave.
+/// Guarantee 1: an acknowledged conversation is never lost, and ends once, for a reason that a client or the cluster
+/// gave.
 extension HistoryChecker {
     func conversationViolations(_ id: String, _ conversation: HistoryIndex.Conversation) -> [HistoryViolation] {
         lossViolations(id, conversation) + returnViolations(id, conversation) + reasonViolations(id, conversation)

@@ -1,21 +1,21 @@
 public import Linearizability
 
-/// Promise 5: each entity behaves as if its commands ran one after another.
+/// Guarantee 5: each entity behaves as if its commands ran one after another.
 extension HistoryChecker {
-    /// What was checked of promise 5, and what came of it.
+    /// The scope and the result of the check of guarantee 5.
     public struct LinearizabilityResult: Sendable, Equatable {
         /// Conversations that were checked.
         public var entities = 0
-        /// Operations on them; the tries of one call are one.
+        /// Operations on them. All attempts of one call count as one.
         public var operations = 0
         /// The earliest first, at most one for each conversation.
         public var violations: [HistoryViolation] = []
-        /// Conversations, ascending, for which the search was given up: nothing is known of them.
+        /// The conversations, ascending, whose search reached its limit without a result.
         public var undecided: [String] = []
     }
 
     /// Checks every conversation on its own, which is enough: linearizability is local.
-    /// - Parameter workLimit: how much is tried for one conversation before it counts as undecided.
+    /// - Parameter workLimit: the work for one conversation after which it counts as undecided.
     public func linearizability(workLimit: Int = Linearizability.workLimit) -> LinearizabilityResult {
         var result = LinearizabilityResult()
         let model = ConversationModel()
@@ -33,7 +33,7 @@ extension HistoryChecker {
         return result
     }
 
-    /// All calls that name it, and those tries of its creation that had no answer to name it.
+    /// Returns all calls that name the conversation, and the attempts to create it that got no response with its id.
     private func calls(on id: String) -> [Line] {
         let calls = index.calls[id] ?? []
         var known = Set(calls.map(\.number))

@@ -1,4 +1,4 @@
-/// Promise 2: at most one answer to an offer counts, and at most one agent owns a conversation.
+/// Guarantee 2: at most one answer to an offer counts, and at most one agent owns a conversation.
 extension HistoryChecker {
     func offerViolations(_ id: String, _ offer: HistoryIndex.Offer) -> [HistoryViolation] {
         guard let accepted = Self.firstAcknowledged(offer.accepts) else { return [] }

@@ -1,7 +1,7 @@
 internal import Primitives
 internal import Routing
 
-/// Promise 4 within a queue: what each receipt says must be what the routing engine would have decided.
+/// Guarantee 4 within a queue: each receipt must match what the routing engine would have decided.
 extension HistoryChecker {
     func receiptViolations() -> [HistoryViolation] {
         var found: [HistoryViolation] = []
@@ -17,7 +17,7 @@ extension HistoryChecker {
                 let text = "the receipt of \(receipt.agent) for conversation \(id) \(flaw)"
                 found.append(HistoryViolation(.wrongReceipt, text, shownBy: [line]))
             }
-            // Before the end the conversation may have yet to hear of its agent.
+            // Before its end, the conversation may not have been notified of its agent yet.
             let isOver = index.conversations[id]?.reads.contains { read in
                 read.record.state == Self.endedState && read.record.completed <= line.record.invoked
             }
@@ -31,7 +31,7 @@ extension HistoryChecker {
         return found
     }
 
-    /// Reads of receipts that were answered.
+    /// The successful reads of receipts.
     var explanations: [Line] { history.lines.filter { $0.record.operation == .explain && $0.record.outcome == .ok } }
 
     private static func flaw(of recorded: HistoryReceipt) -> String? {
@@ -49,20 +49,20 @@ extension HistoryChecker {
 }
 
 extension Receipt {
-    /// What the engine's own rule needs of it; nil where it says something that no engine does.
+    /// Rebuilds the parts that the engine's own rule needs. Returns nil for a receipt that no engine could produce.
     fileprivate init?(_ recorded: HistoryReceipt) {
         guard let evaluation = Evaluation(rawValue: recorded.evaluation), let chosen = recorded.candidates.first else {
             return nil
         }
         var settings = QueueSettings()
         settings.routing.evaluation = evaluation
-        // The API tells milliseconds: of candidates that are alike to it the engine may have known more.
+        // The API rounds to milliseconds, so the engine may have distinguished candidates that look equal here.
         let candidates = recorded.candidates.filter { $0 == chosen || !$0.isAlike(chosen) }
         self.init(
             .interaction, settings: settings, priority: 0, waitingSince: .zero, key: 0,
             stage: recorded.stage == "preferred" ? .preferred : .own,
             candidates: candidates.map { candidate in
-                // Only the order counts, which these texts have.
+                // Only the order matters, and these timestamps sort as text.
                 let earlier = candidates.count { $0.idleSince < candidate.idleSince }
                 var ranked = Candidate(
                     AgentID(candidate.agent), merit: candidate.merit, idleSince: Instant(microseconds: Int64(earlier)))

@@ -1,6 +1,6 @@
-/// Promise 6: a repeated request has one effect and the same answer.
+/// Guarantee 6: a repeated request has one effect and the same response.
 extension HistoryChecker {
-    /// Statuses that an entity decided on, and keeps with the key: a repetition gets them again.
+    /// The statuses that an entity decides and caches with the key, so that a retry gets them again.
     private static let keptRefusals: Set<Int> = [409, 410, 422]
 
     func repetitionViolations() -> [HistoryViolation] { creationViolations() + answerViolations() }
@@ -8,7 +8,7 @@ extension HistoryChecker {
     /// Calls that were tried with a key.
     public var keyedCalls: Int { triesByCall().count }
 
-    /// One key, one conversation; one conversation, one key, or one name of the source.
+    /// Checks that a key creates one conversation, and that a conversation has one key or one external id.
     private func creationViolations() -> [HistoryViolation] {
         var found: [HistoryViolation] = []
         var keyOf: [String: (key: String, line: Line)] = [:]
@@ -40,7 +40,7 @@ extension HistoryChecker {
         one.record.externalId != nil && one.record.externalId == other.record.externalId
     }
 
-    /// No call was acknowledged at one try and refused at another: both are answers that stay.
+    /// Checks that no call was acknowledged in one attempt and refused in another: both responses are final.
     private func answerViolations() -> [HistoryViolation] {
         var found: [HistoryViolation] = []
         let calls = triesByCall()

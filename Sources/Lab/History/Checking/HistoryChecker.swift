@@ -1,13 +1,13 @@
-/// Checks what clients saw against the promises of Tandem, from the history alone.
+/// Checks the clients' observations against Tandem's guarantees, using only the history.
 ///
-/// Completeness: the history is whole, and every acknowledged conversation ended with a reason. Promises 1 to 3 and 6
-/// of the routing semantics, as far as clients can see them. Only what is certain counts: an unknown outcome never
-/// convicts, and work counts from its first acknowledged sign to the moment somebody asked for its end.
-/// ``linearizability(workLimit:)`` checks promise 5 apart from these; ``report()`` does everything.
+/// It checks that the history is complete and that every acknowledged conversation ended with a reason, and then
+/// guarantees 1 to 3 and 6 of the routing semantics, as far as clients can observe them. Only certain facts count: an
+/// unknown outcome is never a violation, and work counts from its first acknowledged sign until the first request to
+/// end it. ``linearizability(workLimit:)`` checks guarantee 5 separately; ``report()`` runs all checks.
 public struct HistoryChecker {
-    /// How long a lost agent keeps its work where the history does not say.
+    /// How long a disconnected agent keeps its work, if the history does not say.
     public static let defaultReconnectSeconds = 120
-    /// States of an interaction after which nothing comes.
+    /// The final state of an interaction.
     static let endedState = "ended"
 
     typealias Line = RecordedHistory.Line
@@ -25,7 +25,7 @@ public struct HistoryChecker {
         index.conversations.values.count { Self.isAcknowledged($0) }
     }
 
-    /// Every violation of these promises, the earliest first; empty if all held.
+    /// Every violation of these guarantees, the earliest first; empty if all held.
     public func violations() -> [HistoryViolation] {
         var found = formViolations()
         found += repetitionViolations()
@@ -43,7 +43,7 @@ public struct HistoryChecker {
         conversation.creates.contains { $0.record.outcome == .ok }
     }
 
-    /// A history that is cut off or has impossible times cannot show that anything held.
+    /// A history that is truncated or has impossible times proves nothing.
     func formViolations() -> [HistoryViolation] {
         var found: [HistoryViolation] = []
         for line in history.lines {
@@ -68,7 +68,7 @@ public struct HistoryChecker {
         return found
     }
 
-    /// An acknowledged call without its names would pass every check unseen.
+    /// An acknowledged call without its ids would pass every check unnoticed.
     private static func missingName(_ record: HistoryRecord) -> String? {
         guard record.outcome == .ok else { return nil }
         let needed: [(String, String?)] =

@@ -1,4 +1,4 @@
-/// The records of a history, sorted by what they are about.
+/// The records of a history, grouped by their subject.
 struct HistoryIndex {
     typealias Line = RecordedHistory.Line
 
@@ -38,7 +38,7 @@ struct HistoryIndex {
     private(set) var createsByKey: [String: [Line]] = [:]
     private(set) var agents: [String: Line] = [:]
     private(set) var ownerships: [Ownership] = []
-    /// By agent: times without any event stream that are long enough for the agent to lose its work.
+    /// By agent: the periods without any event stream that are long enough for the agent to lose its work.
     private(set) var absences: [String: [Range<Int64>]] = [:]
     private var streams: [String: [Line]] = [:]
 
@@ -52,7 +52,7 @@ struct HistoryIndex {
         for (agent, lines) in streams { absences[agent] = findAbsences(of: agent, lines) }
     }
 
-    /// When the agent may have lost this work by being away, at the earliest.
+    /// Returns the earliest time at which the agent may have lost this work by being disconnected.
     func absence(during work: Ownership) -> Int64? {
         let since = work.accept.record.completed
         let found = absences[work.agent]?.first { $0.upperBound > since }
@@ -108,7 +108,7 @@ struct HistoryIndex {
 
     private func findAbsences(of agent: String, _ lines: [Line]) -> [Range<Int64>] {
         let seconds = agents[agent]?.record.reconnectSeconds ?? HistoryChecker.defaultReconnectSeconds
-        // Half of it: the server's clock starts at the last sign of life, which is earlier than the client's notice.
+        // Use half the time: the server's timer starts at the last heartbeat, before the client notices the loss.
         let shortest = Int64(seconds) * 1_000_000 / 2
         var found: [Range<Int64>] = []
         var seenUntil = lines.first?.record.invoked ?? 0

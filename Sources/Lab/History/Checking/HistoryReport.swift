@@ -7,7 +7,7 @@ public struct HistoryReport: Sendable, Equatable {
         public enum Verdict: Sendable, Equatable {
             case ok
             case violated(Int)
-            /// So many entities were too much work; nothing is known of them.
+            /// The check reached its work limit for this many entities, and has no result for them.
             case undecided(Int)
             /// The history itself cannot be used.
             case notJudged
@@ -15,23 +15,23 @@ public struct HistoryReport: Sendable, Equatable {
 
         /// What was checked: `promise 5 (linearizable)`.
         public var name: String
-        /// How much of what was looked at: `17912 records`.
+        /// The amount that was checked: `17912 records`.
         public var scope: String
         public var verdict: Verdict
     }
 
     public var checks: [Check]
-    /// Those of all checks, the earliest first.
+    /// The violations of all checks, earliest first.
     public var violations: [HistoryViolation]
-    /// Entities that were too much work for the check of promise 5, ascending.
+    /// The entities for which the check of guarantee 5 reached its work limit, ascending.
     public var undecided: [String]
 
-    /// Whether every promise was checked and held.
+    /// Whether every guarantee was checked and held.
     public var holds: Bool { checks.allSatisfy { $0.verdict == .ok } }
 }
 
 extension HistoryChecker {
-    /// Runs all checks. A history that proves nothing is not judged any further.
+    /// Runs all checks. An unusable history is not checked any further.
     public func report(workLimit: Int = Linearizability.workLimit) -> HistoryReport {
         let found = violations()
         let isUsable = !found.contains { $0.kind == .unusable }

@@ -1,14 +1,14 @@
-/// A promise that a history shows broken, with the lines that show it.
+/// A violated guarantee, with the lines of the history that show it.
 public struct HistoryViolation: Sendable, Equatable {
-    /// What is wrong. The numbers are those of the promises in the routing semantics.
+    /// The kind of violation. The numbers are those of the guarantees in the routing semantics.
     public enum Kind: String, Sendable, CaseIterable {
         /// The history itself is cut off or contradicts itself, so it proves nothing.
         case unusable
         /// 1: an acknowledged conversation did not end, or is not known any more.
         case lost
-        /// 1: an ended conversation was seen open, or ended otherwise, later.
+        /// 1: an ended conversation was later seen open, or with a different end.
         case cameBack
-        /// 1: it ended for a reason that nobody gave.
+        /// 1: it ended for a reason that no client gave.
         case wrongReason
         /// 2: one conversation was with two agents.
         case doubled
@@ -16,18 +16,18 @@ public struct HistoryViolation: Sendable, Equatable {
         case answeredTwice
         /// 2: an offer that was over, or of an ended conversation, was accepted.
         case acceptedTooLate
-        /// 2: an agent accepted what never rang at it.
+        /// 2: an agent accepted an offer that never rang for it.
         case notOffered
-        /// 3: an agent had more in hand than it may have.
+        /// 3: an agent had more work assigned than its limits allow.
         case overCapacity
-        /// 4: a receipt says what the routing engine would not have decided, or there is none.
+        /// 4: a receipt is missing, or differs from what the routing engine would have decided.
         case wrongReceipt
-        /// 5: no order of the calls on one conversation explains their answers.
+        /// 5: no order of the calls on one conversation explains their responses.
         case notLinearizable
-        /// 6: a repeated request had another answer, or two requests had one.
+        /// 6: a retry got a different response, or two different requests got the same one.
         case repeatedDifferently
 
-        /// The promise that is broken; `nil` for a history that cannot be judged.
+        /// The number of the violated guarantee; `nil` for an unusable history.
         public var promise: Int? {
             switch self {
             case .unusable: nil
@@ -46,7 +46,7 @@ public struct HistoryViolation: Sendable, Equatable {
     public var explanation: String
     /// Numbers of the lines that show it, ascending.
     public var lines: [Int]
-    /// When it was complete, in microseconds of the history's clock; violations are reported in this order.
+    /// When the violation was complete, in microseconds of the history's clock. Violations are reported in this order.
     public var at: Int64
 
     public init(_ kind: Kind, _ explanation: String, shownBy lines: [RecordedHistory.Line]) {

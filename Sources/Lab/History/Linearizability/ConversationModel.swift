@@ -1,13 +1,13 @@
 public import Linearizability
 
-/// What a conversation is to its clients: the specification behind promise 5.
+/// The behaviour of a conversation as clients see it: the specification for guarantee 5.
 ///
-/// Rules and their reasons stand in `docs/history-format.md`, section “Linearizability”. What the centre does by itself
-/// (offers, timers, its own ends) is not recorded, so the model lets it happen wherever the API does not exclude it.
+/// `docs/history-format.md`, section “Linearizability”, has the rules and their reasons. The cluster's own actions
+/// (offers, timers, ends) are not recorded, so the model allows them wherever the API does not exclude them.
 public struct ConversationModel: SequentialModel {
     public enum Phase: Hashable, Sendable {
         case absent
-        /// Nobody has it: new, waiting or ringing somewhere.
+        /// No agent has it: it is new, waiting or ringing.
         case open
         case connected(agent: String, offer: String?)
         case ended(Ending)
@@ -16,14 +16,15 @@ public struct ConversationModel: SequentialModel {
     /// Why it ended, as far as that is known.
     public enum Ending: Hashable, Sendable {
         case reason(String)
-        /// By the centre itself, for a reason that needs no client; `wasConnected` where an agent had it.
+        /// Ended by the cluster, for a reason that needs no client. `wasConnected` is true if an agent had it.
         case byCentre(wasConnected: Bool)
         case unknown
     }
 
     public struct State: Hashable, Sendable {
         public var phase: Phase
-        /// The first end that was asked for and has not come yet: the reason if nobody is connected then.
+        /// The first requested end that has not taken effect yet. It becomes the end reason if no agent is connected by
+        /// then.
         public var requestedEnd: String?
         /// Offers that were declined, ascending.
         public var declined: [String] = []
@@ -42,27 +43,27 @@ public struct ConversationModel: SequentialModel {
         case read
         case accept(agent: String, offer: String?)
         case decline(offer: String)
-        /// `by` is the agent, where an agent asked with its own token.
+        /// `by` is the agent, if an agent made the request with its own token.
         case release(Release, by: String?)
         case wrapUp(agent: String)
-        /// Nobody's call: the agent was away for so long that its work may have been taken from it.
+        /// Not a client's call: the agent was disconnected for so long that it may have lost its work.
         case loss(agent: String)
     }
 
     public enum Output: Sendable, Equatable {
         /// Acknowledged.
         case done
-        /// A creation found the conversation there (200 instead of 201).
+        /// A creation found that the conversation exists (200 instead of 201).
         case existing
-        /// A read, or the answer of a release that says that the conversation has ended.
+        /// The response to a read, or to a release if it shows that the conversation has ended.
         case shown(state: String, reason: String?, owner: String?)
-        /// 404 to somebody who may see it.
+        /// 404 for a caller who may see the conversation.
         case missing
-        /// 409 or 410: the state is against it, nothing was changed.
+        /// 409 or 410: the state does not allow the operation, and nothing changed.
         case refused
     }
 
-    /// The name of the state after which nothing comes.
+    /// The name of the final state.
     public static let endedName = "ended"
     static let ownedNames: Set<String> = ["connected", "held", "parked", "dialing"]
     static let openNames: Set<String> = ["new", "scheduled", "waiting", "alerting"]
@@ -104,7 +105,7 @@ public struct ConversationModel: SequentialModel {
         }
     }
 
-    /// The owner's repeated accept is answered 200 for as long as it is the owner.
+    /// The owner's repeated accept gets 200 for as long as it is the owner.
     private func lateAccept(_ state: State, _ agent: String, _ offer: String?) -> [State] {
         if state.phase == .connected(agent: agent, offer: offer), state.requestedEnd == nil { return [] }
         return [state]
@@ -184,7 +185,7 @@ public struct ConversationModel: SequentialModel {
         case .absent, .ended: return []
         case .open: return Self.ownedNames.contains(name) ? [] : [state]
         case .connected(let agent, _):
-            // On its way out a conversation is out of its line before it knows, and may not know yet who had it.
+            // An ending conversation leaves its queue before it knows so, and may not know its agent yet.
             if Self.openNames.contains(name) { return state.requestedEnd == nil ? [] : [state] }
             return owner == nil || owner == agent ? [state] : []
         }

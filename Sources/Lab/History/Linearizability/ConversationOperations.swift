@@ -2,9 +2,9 @@ internal import Linearizability
 
 /// The operations on one conversation, made from the records that concern it.
 ///
-/// The tries of one key are one operation: it begins with the first try that may have had its effect, and is over with
-/// the first acknowledgement (promise 6). A refused try changes nothing; where its status says something about the
-/// state it is an operation of its own.
+/// All attempts with one key form one operation. It begins with the first attempt that may have taken effect, and ends
+/// with the first acknowledgement (guarantee 6). A refused attempt changes nothing; if its status reveals the state, it
+/// is an operation of its own.
 struct ConversationOperations {
     typealias Line = RecordedHistory.Line
     typealias Timed = TimedOperation<ConversationModel>
@@ -34,7 +34,7 @@ struct ConversationOperations {
             }
         }
         for lines in tries { add(lines) }
-        // Created in a way that the history does not tell of: by a request that was never answered, at the latest.
+        // The history has no acknowledged creation, so assume a request that got no response.
         if !operations.contains(where: { $0.input == .create && $0.output == .done && $0.completed != nil }) {
             append(.create, nil, from: .min, to: nil, [])
         }
@@ -78,7 +78,7 @@ struct ConversationOperations {
         let output: ConversationModel.Output = input == .create && answer.record.status == 200 ? .existing : .done
         append(input, output, from: invoked, to: completed, effective)
         if case .release = input, answer.record.status == 200 {
-            // 200 and not 202: it had ended when the answer was given.
+            // 200 instead of 202 means that it had ended by the time of the response.
             let ended = ConversationModel.Output.shown(
                 state: ConversationModel.endedName, reason: nil, owner: nil)
             append(.read, ended, from: answer.record.invoked, to: completed, [answer])
@@ -105,7 +105,7 @@ struct ConversationOperations {
         return agent
     }
 
-    /// Whether 409 or 410 tells what state the conversation was in.
+    /// Whether a 409 or 410 reveals the conversation's state.
     private static func revealsState(_ input: ConversationModel.Input) -> Bool {
         switch input {
         case .accept, .release: true
@@ -125,7 +125,7 @@ struct ConversationOperations {
         }
     }
 
-    /// An agent that was away may have lost what it had accepted before the end of that time.
+    /// A disconnected agent may have lost the work that it had accepted before the end of its absence.
     private mutating func addLosses(_ records: [Line], _ absences: [String: [Range<Int64>]]) {
         var since: [String: Int64] = [:]
         for line in records where line.record.operation == .accept && line.record.outcome != .refused {

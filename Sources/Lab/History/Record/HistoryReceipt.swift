@@ -1,6 +1,7 @@
 import Foundation
 
-/// Why an offer was made, as the API tells it (`GET /conversations/{id}/explanations`). Fields that a later version adds are left out.
+/// Why an offer was made, as the API reports it (`GET /conversations/{id}/explanations`). Fields that a later version
+/// adds are left out.
 public struct HistoryReceipt: Sendable, Equatable, Codable {
     public struct Candidate: Sendable, Equatable, Codable {
         public var agent: String

@@ -1,19 +1,19 @@
-/// One line of a client history: a call with its two times, or something that reached a client by itself.
+/// One line of a client history: a call with its start and end times, or an event that a client received.
 ///
 /// Times are microseconds on the one monotonic clock of the recording program. Fields that an operation does not need
 /// are absent. `docs/history-format.md` describes every field.
 public struct HistoryRecord: Sendable, Equatable, Codable {
     /// What was called, or what happened.
     public enum Operation: String, Sendable, Codable, CaseIterable {
-        /// A customer asks for a new conversation.
+        /// A customer requests a new conversation.
         case create
         /// A conversation is read.
         case read
-        /// Why a conversation was offered to whom is read.
+        /// A conversation's routing receipts are read.
         case explain
         /// The customer of a conversation gives up.
         case abandon
-        /// Somebody ends a conversation.
+        /// A client ends a conversation.
         case end
         case accept
         case decline
@@ -26,7 +26,7 @@ public struct HistoryRecord: Sendable, Equatable, Codable {
         case readQueue
         /// An offer reached an agent's screen, by the event stream or by reading its open offers.
         case offerAlerting
-        /// The event stream told an agent that an offer is over.
+        /// The event stream notified an agent that an offer is over.
         case offerEnded
         /// One event stream, from the attempt to open it to its end.
         case stream
@@ -49,7 +49,7 @@ public struct HistoryRecord: Sendable, Equatable, Codable {
         case accepted, declined, unanswered, withdrawn
     }
 
-    /// What an agent may have in hand of one medium.
+    /// An agent's limits for one medium.
     public struct Limit: Sendable, Equatable, Codable {
         public var maximum: Int
         public var mayBeInterruptedBy: [String]
@@ -60,21 +60,21 @@ public struct HistoryRecord: Sendable, Equatable, Codable {
         }
     }
 
-    /// Who acted, one thing at a time as a rule: `agent:ada`, `customer:17`.
+    /// The client, which usually does one thing at a time: `agent:ada`, `customer:17`.
     public var process: String
     public var operation: Operation
     public var invoked: Int64
     public var completed: Int64
     public var outcome: Outcome
-    /// The HTTP status, if there was an answer.
+    /// The HTTP status, if there was a response.
     public var status: Int?
-    /// The address that was asked.
+    /// The address of the server.
     public var server: String?
     /// 1 for the first try; tries of one call share their key.
     public var attempt: Int?
     /// The `Idempotency-Key`.
     public var key: String?
-    /// In `create`: the source's name for it, where it has one.
+    /// In `create`: the source system's id, if there is one.
     public var externalId: String?
     public var conversation: String?
     public var offer: String?

@@ -2,7 +2,7 @@ import Foundation
 
 /// A client history, read from its text.
 public struct RecordedHistory: Sendable, Equatable {
-    /// A record and where it stands.
+    /// A record with its line number.
     public struct Line: Sendable, Equatable {
         /// 1 for the header's line.
         public var number: Int

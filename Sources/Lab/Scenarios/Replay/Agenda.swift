@@ -1,24 +1,24 @@
 internal import Primitives
 internal import Routing
 
-/// What people will do, in the order of one instant (routing-semantics 1).
+/// The scheduled actions of customers and agents, in the defined order within an instant (routing-semantics 1).
 struct Agenda: Sendable {
     enum Action: Sendable {
         /// The handling of an interaction is over.
         case end(String, AgentID)
-        /// The code after the contact is given.
+        /// The agent submits the wrap-up code.
         case wrapUp(SegmentID, AgentID)
-        /// Behind a reference, or every deed would be as large as an offer.
+        /// Indirect, because otherwise every action would be as large as an offer.
         indirect case answer(OfferedWork, AgentID)
-        /// The customer cannot be joined with the agent who has just accepted.
+        /// The customer cannot be connected to the agent who has just accepted.
         case connectFailed(String, AgentID)
-        /// The call to a customer has come to this.
+        /// The call to a customer has this outcome.
         case dialled(String, AgentID, DialOutcome)
         case control(Int)
         case abandon(String)
         case arrival(Int)
 
-        /// The place of its kind within an instant.
+        /// The position of its kind within an instant.
         fileprivate var turn: Int {
             switch self {
             case .end, .wrapUp, .dialled: 0
@@ -46,7 +46,7 @@ struct Agenda: Sendable {
 
     var next: Moment? { actions.first?.key }
 
-    /// - Parameter place: the order among deeds of one kind and instant.
+    /// - Parameter place: the order among actions of one kind and instant.
     @discardableResult mutating func add(_ action: Action, at time: Instant, place: Int = 0) -> Moment {
         number += 1
         let moment = Moment(at: time, turn: action.turn, place: place, number: number)

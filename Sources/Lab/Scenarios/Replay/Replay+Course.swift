@@ -1,11 +1,11 @@
 internal import Primitives
 
 extension Replay {
-    /// What has to be known of an interaction beside its entities.
+    /// The replay's own state of an interaction, outside its entities.
     struct Course: Sendable {
-        /// Among the scenario's interactions; below 0 for what is none of them.
+        /// The index among the scenario's interactions; negative for work that is not one of them.
         let place: Int
-        /// What is left to be handled while the clock does not run.
+        /// The remaining handle time, while the handling is paused.
         var handle: TimeSpan?
         /// The time that earlier offers rang without being accepted.
         var rung = TimeSpan.zero
@@ -14,11 +14,11 @@ extension Replay {
         var end: Agenda.Moment?
         /// When its customer will give up.
         var abandon: Agenda.Moment?
-        /// The customer is not joined with the agent who has just accepted.
+        /// Whether the connection to the agent who has just accepted will fail.
         var fails = false
         /// When the call to the customer will have an outcome.
         var dial: Agenda.Moment?
-        /// Work that was in hand at the beginning: nothing is told of it.
+        /// Whether the work was already assigned at the start. The result does not report such work.
         var isBefore: Bool { place < 0 }
     }
 

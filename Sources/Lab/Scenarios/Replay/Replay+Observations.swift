@@ -57,7 +57,7 @@ extension Replay {
         tell(state)
     }
 
-    /// The clock of a contact's handling runs while its owner works at it (routing-semantics 6). A consult is no handling.
+    /// The handle time runs while the owner works on the contact (routing-semantics 6). A consult does not count.
     private mutating func followClock(_ talk: ConversationState, _ agent: AgentState) {
         guard talk.owner?.agent == agent.id else { return }
         let isWorkedAt = agent.slots.contains { $0.ticket == talk.ticket && $0.isWorkedAt }
@@ -122,7 +122,7 @@ extension Replay {
         }
     }
 
-    /// The attempts that the file does not tell of connect at once.
+    /// Attempts that the file does not describe connect at once.
     private mutating func dial(_ state: ConversationState, _ agent: AgentID) {
         guard let course = courses[state.id.key] else { return }
         let attempt = plan(of: course)?.dial.dropFirst(state.work?.callback?.attempts.count ?? 0).first
@@ -156,7 +156,7 @@ extension ScenarioResult.Status {
 }
 
 extension AgentState {
-    /// Something is in hand; an award that is not granted yet does not count.
+    /// Whether any work is assigned. An award that is not granted yet does not count.
     var isBusy: Bool { slots.contains { $0.reservation == nil && $0.isInHand } }
 }
 

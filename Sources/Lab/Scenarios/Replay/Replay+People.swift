@@ -46,7 +46,7 @@ extension Replay {
         give(agent.id, .here(session: Self.session))
         give(agent.id, .setPresence(.available, onQueue: true))
         settle()
-        // Of what ends at once, this comes first, in the order of the agents.
+        // Among the things that end in one instant, this work comes first, in the order of the agents.
         let order = scenario.agents.firstIndex { $0.id == agent.id } ?? 0
         for (place, busy) in agent.busyUntil.enumerated() {
             let id = "before \(agent.id.key) \(place)"
@@ -188,7 +188,7 @@ extension Replay {
             if give(id, .change(change)) != .done { refuse(id) }
         case .transfer(let id, let transfer): self.transfer(id, transfer)
         case .consult(let id, let agent):
-            // Who was called back is a caller by now.
+            // A connected callback counts as a call by now.
             let work = conversation(id)?.work
             let isFree = work.map { self.agent(agent)?.room.free($0.media, $0.label) ?? 0 > 0 } ?? false
             if give(id, .consult(Transfer(to: .agent(agent, isOnQueue: isFree)))) != .done { refuse(id) }
@@ -210,7 +210,7 @@ extension Replay {
         give(id, .configure(settings))
     }
 
-    /// What the API answers with 409.
+    /// Records an action that the API would refuse with 409.
     private mutating func refuse(_ id: String) { result.refused.append(.init(clock, id, 409)) }
 
     private mutating func transfer(_ id: String, _ transfer: Scenario.Transfer) {

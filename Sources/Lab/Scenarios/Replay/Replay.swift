@@ -1,13 +1,13 @@
 internal import Primitives
 internal import Routing
 
-/// Plays a scenario through the entities that a node links, joined by streams that deliver at once.
+/// Replays a scenario through the production entities, connected by streams that deliver at once.
 ///
-/// Each entity decides and applies as it does on a shard; only the shards, the network and the disk are away. Customers and
-/// desktops do what the file says. One event is carried out at a time, and what follows from it is settled before the next
-/// (routing-semantics 1).
+/// Each entity decides and applies as it does on a shard; only the shards, the network and the disk are absent.
+/// Customers and desktops act as the file says. Events run one at a time, and all consequences of one settle before the
+/// next (routing-semantics 1).
 public struct Replay {
-    /// Where the replay's time begins: at a half-hour, and what lies before the scenario's 0 is still a time.
+    /// The start of the replay's time. It is on a half-hour, and late enough for times before the scenario's 0.
     static let origin = Instant(microseconds: 1_000_000_800_000_000)
     static let shardCount: UInt32 = 64
 
@@ -17,9 +17,9 @@ public struct Replay {
     var answers: Scenario.Answers
     var agenda = Agenda()
     var figures = ReplayFigures()
-    /// What has to be known of an interaction beside its entities.
+    /// The replay's own state of each interaction.
     var courses: [String: Course] = [:]
-    /// What was last told of each agent's status.
+    /// The last reported status of each agent.
     var reportedStatuses: [AgentID: ScenarioResult.Status] = [:]
     var isReporting = false
     /// The agent of each open ticket's latest offer.
@@ -40,9 +40,9 @@ public struct Replay {
     private var itemTimers = TimerTable<EntityID>()
     private var random = SeededRandom(seed: 1)
 
-    /// What becomes of a scenario.
-    /// - Parameter nodes: over how many the shards are spread. What is said within a node is heard before what comes from others, so
-    ///   that entities hear each other in another order; who is given what stays the same.
+    /// Replays a scenario and returns its result.
+    /// - Parameter nodes: the number of nodes over which the shards are spread. Messages within a node arrive before
+    ///   those from other nodes, so this changes the order of delivery. The assignments stay the same.
     public static func play(_ scenario: Scenario, nodes: Int = 1) -> ScenarioResult {
         run(scenario, nodes: nodes).result
     }
@@ -81,7 +81,7 @@ public struct Replay {
         let next = Instant.earlier(agenda.next?.at, .earlier(timers.earliest, itemTimers.earliest)) ?? .distantFuture
         guard next < scenario.until.map(time) ?? .distantFuture else { return false }
         now = max(now, next)
-        // The agent's own clock ends work; that of a queue comes after everything else of an instant.
+        // An agent's timer ends work, so it fires first. A queue's timer fires after everything else in the instant.
         if let agent = dueTimer(of: .agent) {
             give(.agent(AgentID(agent.key), .due))
         } else if let action = agenda.removeFirst(at: now) {
@@ -115,7 +115,7 @@ public struct Replay {
         return timers.due(at: now, limit: .max).first { $0.kind == kind }
     }
 
-    /// Delivers all that is said, and closes the windows in which bids are collected, until nothing more follows.
+    /// Delivers all messages and closes the bid windows, until nothing more follows.
     mutating func settle() {
         while true {
             while let batch = undelivered.next() { for message in batch { give(message) } }
@@ -126,7 +126,7 @@ public struct Replay {
 
     // MARK: entities
 
-    /// A command, on its way to an entity; behind a reference, since it is large and passed on often.
+    /// A command in flight to an entity. It is indirect, because it is large and often passed around.
     indirect enum Message: Sendable {
         case queue(QueueID, QueueCommand)
         case agent(AgentID, AgentCommand)
@@ -138,14 +138,14 @@ public struct Replay {
         var offer: OfferedWork? { if case .agent(_, .reserve(let work)) = self { work } else { nil } }
     }
 
-    /// What is said and not heard yet, in order.
+    /// The undelivered messages, in order.
     private struct MessageQueue: Sendable {
         private var within: [Message] = []
         private var between: [Message] = []
-        /// What queues offer, and what they say to the same agent behind it. Queues that learn the same at once offer in no order;
-        /// so all of it is heard last, and the highest rank first.
+        /// The queues' offers, and their later messages to the same agent. Queues that learn of a change at the same
+        /// time offer in no defined order, so these are delivered last, highest rank first.
         private var offers: [(sender: EntityID, message: Message)] = []
-        /// The customers of a lost agent go on one after the other.
+        /// The conversations of a disconnected agent continue one after the other.
         private var losses: [Message] = []
 
         mutating func send(_ message: Message, by sender: EntityID, isWithin: Bool) {
@@ -160,7 +160,7 @@ public struct Replay {
             }
         }
 
-        /// All that is heard next; nil once there is nothing.
+        /// Returns the next messages to deliver, or nil if there are none.
         mutating func next() -> [Message]? {
             var batch: [Message] = []
             if within.isEmpty { swap(&batch, &between) } else { swap(&batch, &within) }
@@ -169,7 +169,7 @@ public struct Replay {
             return next.map { [$0] }
         }
 
-        /// Of what each queue says first, what is no offer, or that of the highest rank.
+        /// Chooses among each queue's first message: one that is not an offer, or else the offer of the highest rank.
         private mutating func nextOffer() -> Message? {
             guard offers.count > 1 else { return offers.popLast()?.message }
             var senders: Set<EntityID> = []
@@ -191,7 +191,7 @@ public struct Replay {
     final class Cell<E: Entity> {
         var state: E
         var soft = E.freshSoft()
-        /// As it stands among the timers.
+        /// The entity's due time in the timer table.
         var due: Instant?
         let entity: EntityID
 
@@ -317,8 +317,8 @@ public struct Replay {
     }
 }
 
-/// What is read from a class is copied first, with each of its references; what might be changed is lent. Neither of
-/// these changes the state.
+/// Reading a value from a class copies it, with all its references, whereas a mutating method borrows it. That is why
+/// these methods are `mutating`; neither changes the state.
 extension Entity {
     @inline(never) fileprivate mutating func borrowAndDecide(
         _ command: Command, soft: inout Soft, in context: inout DecisionContext
@@ -330,7 +330,7 @@ extension Entity {
 }
 
 extension Replay.Message {
-    /// Read from its bytes, as a shard would.
+    /// Decodes the message from its bytes, as a shard would.
     fileprivate init?(_ outgoing: Outgoing) {
         switch outgoing.target.kind {
         case .queue:

@@ -1,10 +1,11 @@
 internal import Primitives
 internal import Routing
 
-/// How agents spent their time over a replay (routing-semantics 10). What happened to interactions is counted by the queues.
+/// How agents spent their time over a replay (routing-semantics 10). What happened to interactions is counted by the
+/// queues.
 struct ReplayFigures: Sendable {
     private var hours: [AgentID: Hours] = [:]
-    /// Since the last event that the result tells: only what lies before it counts.
+    /// The changes since the last event that the result reports. Only time before that event counts.
     private var changes: [Change] = []
 
     private struct Change {
@@ -14,7 +15,7 @@ struct ReplayFigures: Sendable {
         let time: Instant
     }
 
-    /// An agent's time on queue, and with something in hand, until the last change.
+    /// An agent's time on queue, and with assigned work, up to the last change.
     private struct Hours {
         var since: Instant
         var status: ScenarioResult.Status
@@ -36,7 +37,7 @@ struct ReplayFigures: Sendable {
         changes.append(Change(agent: agent, status: status, isBusy: isBusy, time: now))
     }
 
-    /// The run has come at least to here.
+    /// Counts the pending changes, since the run has reached at least this point.
     mutating func settle() {
         for change in changes {
             hours[change.agent, default: Hours(since: change.time, status: change.status)].pass(to: change.time)
@@ -46,7 +47,7 @@ struct ReplayFigures: Sendable {
         changes.removeAll(keepingCapacity: true)
     }
 
-    /// - Parameter end: the time of the last event that the result tells.
+    /// - Parameter end: the time of the last event that the result reports.
     func statistics(of counts: QueueResults.Counts, at end: Instant) -> ScenarioResult.Statistics {
         var figures = ScenarioResult.Statistics(counts)
         var (onQueue, busy) = (TimeSpan.zero, TimeSpan.zero)

@@ -1,14 +1,15 @@
 internal import Cluster
 internal import Primitives
 
-/// Calls of clients outside the cluster: through any node, repeated with the same key until there is a final answer.
+/// The calls of external clients. They go through any node, and are retried with the same key until there is a final
+/// reply.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class ClientCalls: @unchecked Sendable {
     /// What a client knows after one try.
     enum Outcome<Reply: Sendable> {
         case answered(Reply)
-        /// The request itself was refused: another try would be, too.
+        /// The request itself was refused, and a retry would be too.
         case refused
         /// Certainly without effect.
         case notExecuted
@@ -20,7 +21,7 @@ final class ClientCalls: @unchecked Sendable {
     private var world: SimulatedWorld { cluster.world }
     private(set) var calls: UInt64 = 0
     private(set) var repeated: UInt64 = 0
-    /// Clients stop asking once the run is over.
+    /// Clients stop calling once the run is over.
     var isClosed = false
 
     init(cluster: SimulatedCluster) { self.cluster = cluster }
@@ -38,11 +39,11 @@ final class ClientCalls: @unchecked Sendable {
         let context = CallContext(
             key: key.map { RequestKey(scope: $0, body: StableHash.of(command.encoded)) }, timeout: .seconds(2))
         let once = Once()
-        // A node that crashes answers nothing: the client gives up on it.
+        // A node that crashes never replies, so the client times out.
         world.after(.seconds(3)) { if once.take() { done(.unknown) } }
         node.submit(command, to: entity, context: context) { [world, ledger = cluster.ledger] result in
             guard once.take() else { return }
-            // These clients send nothing but what entities understand, and understand all that entities answer.
+            // These clients send only valid commands, and can decode every reply.
             func outcome(of reply: Command.Reply?) -> Outcome<Command.Reply> {
                 if reply == nil { ledger.report("codec: \(command) on \(entity), or its reply, cannot be read") }
                 return reply.map { .answered($0) } ?? .refused

@@ -3,7 +3,7 @@ internal import NodeLog
 internal import Primitives
 internal import Routing
 
-/// Writes in conversations for customers and agents, several at once, and remembers which place each message was given.
+/// Posts messages concurrently for customers and agents, and records the position that each message got.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class Correspondent: @unchecked Sendable {
@@ -13,11 +13,11 @@ final class Correspondent: @unchecked Sendable {
     private var world: SimulatedWorld { centre.cluster.world }
     private var sealer: SimulatedSealer { SimulatedSealer(world: world) }
     private var written = 0
-    /// What was said to be kept.
+    /// The acknowledged messages.
     private var posted: [ConversationID: [PostedMessage]] = [:]
-    /// As each was seen first: its key has to open all that is ever written there.
+    /// Each transcript as it was first seen. Its key must decrypt everything that is ever written there.
     private var transcripts: [ConversationID: Transcript] = [:]
-    /// Of each that was given back under another name: what that one has said to have taken.
+    /// For each conversation that was restored under another id: the entries that the copy has acknowledged.
     private var twins: [ConversationID: [Archived]] = [:]
 
     init(centre: SimulatedCentre, seed: UInt64) {
@@ -58,7 +58,8 @@ final class Correspondent: @unchecked Sendable {
         }
     }
 
-    /// As a backup gives one back; under another name, since a cluster keeps what it has.
+    /// Restores a conversation as a backup would. It uses another id, because a cluster never overwrites an existing
+    /// one.
     private func restore() {
         let over = centre.customers.first { $0.isOver && $0.customer == nil && transcripts[$0.id] != nil }
         guard let id = over?.id, let transcript = transcripts[id] else { return }
@@ -76,7 +77,7 @@ final class Correspondent: @unchecked Sendable {
         }
     }
 
-    /// Each transcript has what was said to be kept, once, at the place that it was given; and no gap.
+    /// Checks that each transcript has every acknowledged message once, at its assigned position, without gaps.
     var judges: [ArchiveChecker.Judge] {
         own
             + twins.sorted { $0.key < $1.key }.filter { !$0.value.isEmpty }.map { id, items in

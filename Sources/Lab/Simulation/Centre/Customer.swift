@@ -2,7 +2,7 @@ internal import Cluster
 internal import Primitives
 internal import Routing
 
-/// A customer: asks for an agent, may lose patience, and remembers what was promised.
+/// A customer, who requests an agent, may abandon, and records what the cluster has acknowledged.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class Customer: @unchecked Sendable {
@@ -10,11 +10,11 @@ final class Customer: @unchecked Sendable {
     private unowned let centre: SimulatedCentre
     private let work: NewConversation
     private let person: CustomerID
-    /// Whose it is, as far as the centre has said so.
+    /// The conversation's customer, as far as the cluster has reported it.
     private(set) var customer: CustomerID?
     private(set) var isAcknowledged = false
     private(set) var endReason: EndReason?
-    /// Interactions of the conversation: it goes on when its customer writes again.
+    /// The conversation's number of interactions. It reopens when its customer writes again.
     private(set) var interactions = 0
     private var isWriting = false
     private var isIdentifying = false
@@ -56,7 +56,7 @@ final class Customer: @unchecked Sendable {
 
     var isOver: Bool { hasEnded && !isIdentifying }
     private var hasEnded: Bool { isAcknowledged && !isWriting && (endReason != nil || isLostByWipe) }
-    /// One thing at a time, or nobody could say how many interactions its journey must have.
+    /// One action at a time, because otherwise the expected number of interactions in the journey would be unknown.
     private var maySpeak: Bool { centre.isUnruly && !isWriting && !isIdentifying }
 
     func arrive() {
@@ -101,7 +101,7 @@ final class Customer: @unchecked Sendable {
         }
     }
 
-    /// It is to go elsewhere: changed while it waits, transferred once somebody is connected.
+    /// Moves the conversation: a change of queue while it waits, or a transfer once an agent is connected.
     private func move() {
         guard endReason == nil else { return }
         let queue = QueueID("q\(world.random { $0.pick(1...Int64(centre.settings.queues)) })")
@@ -130,14 +130,14 @@ final class Customer: @unchecked Sendable {
         }
     }
 
-    /// It turns out who it is: while it waits, talks, or afterwards. Only before it has written again, since a journey
-    /// is not told when earlier interactions began and ended.
+    /// Identifies the customer, at any stage of the conversation. This happens only before the customer has written
+    /// again, since a journey does not receive the start and end of earlier interactions.
     private func identify() {
         guard maySpeak, interactions == 1 else { return }
         isIdentifying = true
         centre.calls.call(ConversationCommand.identify(person), on: id.entity, key: "identify \(id)") { [self] reply in
             isIdentifying = false
-            // One that was erased stays nobody's.
+            // The conversation of an erased customer stays anonymous.
             if case .view(let view) = reply { customer = view.work.identification.customer }
             world.note("\(id) is identified as \(customer?.key ?? "nobody")")
         }
@@ -173,7 +173,8 @@ final class Customer: @unchecked Sendable {
         }
     }
 
-    /// Closes it and thinks of one more thing, which makes one more interaction whether the end is under way or over.
+    /// Ends the conversation and writes again. That makes one more interaction, whether the end is in progress or
+    /// complete.
     private func closeAndWrite() {
         guard maySpeak, interactions == 1, !hasEnded else { return }
         isWriting = true
@@ -210,7 +211,7 @@ final class Customer: @unchecked Sendable {
             guard !hasEnded, !centre.calls.isClosed else { return }
             let asked = interactions
             centre.calls.call(ConversationCommand.view, on: id.entity, key: nil) { [self] reply in
-                // What was true before it has written again says nothing of now.
+                // A reply from before the customer wrote again is out of date.
                 switch asked == interactions && !isWriting ? reply : nil {
                 case .view(let view):
                     endReason = view.endReason

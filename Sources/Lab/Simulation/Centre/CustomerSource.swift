@@ -3,10 +3,10 @@ internal import NodeLog
 internal import Primitives
 internal import Routing
 
-/// A source of customers: says who they are, by what they are known and what they have done elsewhere, while their
-/// conversations tell the same customers what happens.
+/// An integration that writes customers' profiles, identifiers and external events, while their conversations add
+/// events to the same customers.
 ///
-/// It has dice of its own: a centre without it is drawn as if there were none.
+/// It has its own random generator, so that it does not change the other draws of a run.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class CustomerSource: @unchecked Sendable {
@@ -14,18 +14,18 @@ final class CustomerSource: @unchecked Sendable {
 
     private let centre: SimulatedCentre
     private var dice: SeededRandom
-    /// Whether somebody keeps a file of keys, for which erasures wait.
+    /// Whether a backup of the keys exists, for which erasures wait.
     private let hasBackups: Bool
     private var calls: ClientCalls { centre.calls }
     private var world: SimulatedWorld { centre.cluster.world }
     /// Each request that changes something has a key of its own.
     private var asked = 0
-    /// Visits that were told of, by customer; of each it was said that it is kept.
+    /// The acknowledged visits, by customer.
     private var visits: [CustomerID: Set<String>] = [:]
-    /// The keys that were told first of each: they have to open all its visits.
+    /// The first keys that were returned for each customer. They must decrypt all its visits.
     private var keys: [CustomerID: CustomerKeys] = [:]
     private var sealer: SimulatedSealer { SimulatedSealer(world: world) }
-    /// What was said to be noted of each.
+    /// The acknowledged audit notes of each customer.
     private var notes: [CustomerID: Set<String>] = [:]
 
     init(centre: SimulatedCentre, seed: UInt64) {
@@ -34,12 +34,12 @@ final class CustomerSource: @unchecked Sendable {
         dice = SeededRandom(seed: StableHash.combine(seed, StableHash.of("customers")))
     }
 
-    /// Whose a conversation is, of a centre that knows customers: every other one is somebody's.
+    /// Returns a conversation's identification, if the centre knows customers: every other one has a known customer.
     static func identification(_ number: Int) -> Identification {
         number % 2 == 0 ? .known(person(number)) : .anonymous
     }
 
-    /// Who is behind a conversation, whether the centre knows it or not.
+    /// Returns the person behind a conversation, whether the centre knows them or not.
     static func person(_ number: Int) -> CustomerID { CustomerID("p\(number / 2 % count)") }
 
     static func thread(_ number: Int) -> ThreadID { ThreadID("t\(number % count)") }
@@ -112,7 +112,8 @@ final class CustomerSource: @unchecked Sendable {
         }
     }
 
-    /// As a backup reads them and gives them back; under other names, since a cluster keeps what it has.
+    /// Reads and restores a customer as a backup would. It uses other ids, because a cluster never overwrites existing
+    /// ones.
     private func copy(_ customer: CustomerID) {
         let (twin, keys) = (CustomerID("f\(dice.pick(1...2))"), [key(), key(), key()])
         calls.call(CustomerCommand.copy, on: customer.entity, key: nil) { [self] reply in
@@ -132,7 +133,7 @@ final class CustomerSource: @unchecked Sendable {
         }
     }
 
-    /// Some are made only to be forgotten.
+    /// Creates a customer only to erase it.
     private func forget(_ name: String, _ profile: CustomerProfile, _ identifiers: [CustomerIdentifier]) {
         let customer = CustomerID(name)
         let command: CustomerCommand = dice.chance(500) ? .create(profile, identifiers) : .erase
@@ -141,7 +142,8 @@ final class CustomerSource: @unchecked Sendable {
         calls.call(commands[Int(dice.pick(0...2))], on: DataKeysState.id(of: customer), key: nil) { _ in }
     }
 
-    /// Whoever names the conversation that is there takes its place; whoever does not, hears of it.
+    /// A request that names the thread's current conversation replaces it; any other request gets that conversation
+    /// back.
     private func begin(in thread: ThreadID) {
         let new = ConversationID("c\(dice.pick(1...Int64(centre.settings.conversations)))")
         let key = key()
@@ -151,7 +153,7 @@ final class CustomerSource: @unchecked Sendable {
         }
     }
 
-    /// Every other visit is kept only for some time, and may be over before the customer hears of it.
+    /// Every other visit has an expiry time, which may pass before the customer entity receives the visit.
     private func visit(_ customer: CustomerID) {
         let name = key()
         let until = dice.chance(500) ? world.now + .milliseconds(dice.pick(100...20_000)) : nil
@@ -186,7 +188,7 @@ final class CustomerSource: @unchecked Sendable {
 
     // MARK: in the end
 
-    /// Each journey has what was said to be kept, and the beginning and the end of each conversation: once.
+    /// Checks that each journey has every acknowledged event, and the start and end of each conversation, exactly once.
     var judges: [ArchiveChecker.Judge] {
         (0..<Self.count).map { CustomerID("p\($0)") }.map { customer -> ArchiveChecker.Judge in
             let notes = notes[customer] ?? []

@@ -2,7 +2,7 @@ internal import Cluster
 internal import Primitives
 internal import Routing
 
-/// An agent's desktop: hears of rings, answers them in its own way, ends its work, and comes back after a time-out.
+/// An agent's desktop. It receives alerts, answers them at random, ends its work, and comes back after a timeout.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class Desktop: @unchecked Sendable {
@@ -10,14 +10,14 @@ final class Desktop: @unchecked Sendable {
     private unowned let centre: SimulatedCentre
     private var seen: Set<OfferID> = []
     private var working: Set<Ticket> = []
-    /// A passive desktop rings and does nothing until it is told to.
+    /// A passive desktop rings, and acts only on the caller's command.
     var isPassive = false
     private var ringing: OfferID?
-    /// Changes whenever the desktop comes back; nil while nobody sits there.
+    /// Changes whenever the desktop reconnects; nil while it is disconnected.
     private var session: UInt64? = 1
     private var lastSession: UInt64 = 1
     private(set) var accepted = 0
-    /// What it has added as a second medium, or is about to, and has not seen to be over.
+    /// The interactions that it has added or is adding as a second medium, and has not seen end.
     private(set) var added: Set<ConversationID> = []
     private var world: SimulatedWorld { centre.cluster.world }
     private var calls: ClientCalls { centre.calls }
@@ -33,7 +33,7 @@ final class Desktop: @unchecked Sendable {
         look()
     }
 
-    /// Subscribes to the agent's own session on a node. Rings are soft: what is missed, ``look()`` finds.
+    /// Subscribes to the agent's own session on a node. Alerts can be lost; ``look()`` finds the missed ones.
     func attach(to node: ClusterNode) {
         let shard = centre.cluster.map.shard(of: id.entity)
         _ = node.events.read([shard], after: nil) { [weak self] item in
@@ -53,7 +53,7 @@ final class Desktop: @unchecked Sendable {
         }
     }
 
-    /// Reads the own state now and then, as a desktop that reconnects does.
+    /// Reads the agent's state now and then, as a reconnecting desktop does.
     private func look() {
         world.after(world.span(500_000...1_500_000)) { [self] in
             guard !calls.isClosed, let session else { return }
@@ -71,7 +71,7 @@ final class Desktop: @unchecked Sendable {
     private func leave(_ session: UInt64) {
         self.session = nil
         world.note("\(id) loses its connection")
-        // Where the node that held the connection is gone too, nobody says so.
+        // If the node that held the connection has failed too, the disconnection is not reported.
         if world.chance(700) { calls.call(AgentCommand.left(session: session), on: id.entity, key: nil) { _ in } }
         world.after(world.span(500_000...60_000_000)) { [self] in comeBack() }
     }
@@ -96,7 +96,7 @@ final class Desktop: @unchecked Sendable {
         if view.onQueue, centre.isUnruly, world.chance(30) { setOnQueue(false) }
     }
 
-    /// Takes something from a line, or is given it by somebody who does not ask.
+    /// Picks a ticket from a waiting list, or gets one by a forced assignment.
     private func pick() {
         let queue = QueueID("q\(world.random { $0.pick(1...Int64(centre.settings.queues)) })")
         let approach: Approach = world.chance(700) ? .taken : .forced
@@ -122,7 +122,7 @@ final class Desktop: @unchecked Sendable {
         }
     }
 
-    /// Answers what rang last, whether it still rings or not.
+    /// Answers the latest offer, whether it still rings or not.
     func answerNow(accepting: Bool) {
         guard let ringing else { return }
         accepting ? accept(ringing) : decline(ringing)
@@ -151,7 +151,7 @@ final class Desktop: @unchecked Sendable {
         if centre.isUnruly, world.chance(80) { bringIn(SegmentID(work.ticket, attempt: work.attempt)) }
         if centre.isUnruly, work.media == .chat, world.chance(100) { addCall(to: work.ticket) }
         if work.media == .callback || work.media == .voice { dial(work.ticket) }
-        // In a calm centre nobody ends a call before it is known whether the customer answers.
+        // In a calm centre, no agent ends a call before it is known whether the customer answers.
         let shortest: Int64 = centre.isUnruly ? 200_000 : 2_000_000
         world.after(world.span(shortest...6_000_000)) { [self] in end(work) }
     }
@@ -174,7 +174,7 @@ final class Desktop: @unchecked Sendable {
         }
     }
 
-    /// What was acknowledged comes to be, and ends, unless a wiped node had it.
+    /// Waits for an acknowledged interaction to appear and end, unless a wiped node had it.
     private func watch(_ call: ConversationID) {
         world.after(world.span(400_000...900_000)) { [self] in
             guard !calls.isClosed else { return }
@@ -188,7 +188,7 @@ final class Desktop: @unchecked Sendable {
         }
     }
 
-    /// Asks somebody, and does not always wait for the answer.
+    /// Consults another agent, and does not always wait for the answer.
     private func consult(_ ticket: Ticket) {
         let other = AgentID("a\(world.random { $0.pick(1...Int64(centre.settings.agents)) })")
         let queue = QueueID("q\(world.random { $0.pick(1...Int64(centre.settings.queues)) })")
@@ -199,7 +199,7 @@ final class Desktop: @unchecked Sendable {
         }
     }
 
-    /// Brings in another one, or somebody who listens, and may leave the customer to them.
+    /// Adds another agent or a listener, and may leave the customer to them.
     private func bringIn(_ own: SegmentID) {
         for _ in 0...world.random({ $0.pick(0...1) }) {
             let other = AgentID("a\(world.random { $0.pick(1...Int64(centre.settings.agents)) })")
@@ -210,7 +210,7 @@ final class Desktop: @unchecked Sendable {
         world.after(world.span(100_000...4_000_000)) { [self] in ask(.leave(own, by: id), own.ticket) }
     }
 
-    /// Says how the call to a customer went; where there is none, this is refused.
+    /// Reports the outcome of the call to a customer. If there is no such call, this is refused.
     private func dial(_ ticket: Ticket) {
         let isReached = !centre.isUnruly || world.chance(600)
         var rules = CallbackRules()
@@ -233,7 +233,7 @@ final class Desktop: @unchecked Sendable {
         }
         let key = "end \(id) \(work.ticket) \(world.random { $0.next() })"
         let segment = SegmentID(work.ticket, attempt: work.attempt)
-        // Who took part may have become the owner, who ends it.
+        // A participant may have become the owner, who ends the conversation.
         let leaves = work.role == .conference && world.chance(500)
         calls.call(
             leaves ? .leave(segment, by: id) : ConversationCommand.end(by: id), on: work.ticket.conversation.entity,

@@ -3,12 +3,12 @@ internal import Linearizability
 internal import NodeLog
 internal import Primitives
 
-/// Clients that read and write registers on several shards and remember what they were told and when: promise 5 (each
-/// register behaves as if its commands ran one after another), and promise 6, since a write that takes effect twice
-/// shows in the versions.
+/// Clients that read and write registers on several shards, and record each reply with its times. This checks guarantee
+/// 5 (each register behaves as if its commands ran one after another) and guarantee 6, since a write that takes effect
+/// twice shows in the versions.
 ///
-/// Half of the writes carry a key and are repeated until they are answered; the others are tried once, so that refusals
-/// are seen as they are decided.
+/// Half of the writes carry a key and are retried until they get a reply. The others are tried once, so that refusals
+/// are observed as they are decided.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class RegisterClients: @unchecked Sendable {
@@ -21,15 +21,15 @@ final class RegisterClients: @unchecked Sendable {
     private let calls: ClientCalls
     private let world: SimulatedWorld
     private var operations: [[Operation]]
-    /// The version of each register as its clients last heard it.
+    /// The version of each register as its clients last read it.
     private var heard: [Int]
     private var writes = 0
-    /// Values that a register has put aside for certain, and those that it may have.
+    /// The values that a register has certainly archived, and those that it may have archived.
     private var kept: [Set<Int>]
     private var tried: [Set<Int>]
-    /// Registers of which nothing is known, since the search took too long.
+    /// The number of registers whose check reached its work limit.
     private(set) var undecided = 0
-    /// From then on nobody begins anything.
+    /// No operation starts after this time.
     private var end: Instant?
 
     init(calls: ClientCalls, world: SimulatedWorld) {
@@ -58,8 +58,8 @@ final class RegisterClients: @unchecked Sendable {
 
     private func any() -> Int { world.random { Int($0.pick(0...Int64(Self.registers - 1))) } }
 
-    /// Some clients do one thing after the other with one register: so that there is always something uncommitted that
-    /// others could be told of too early.
+    /// Runs back-to-back operations on one register, so that there is always an uncommitted write that others could see
+    /// too early.
     func burst() {
         let register = any()
         for _ in 1...Self.clients { rush(register, Self.burstLength) }
@@ -72,7 +72,7 @@ final class RegisterClients: @unchecked Sendable {
         }
     }
 
-    /// - Parameter next: is told whether there was an answer.
+    /// - Parameter next: receives whether there was a reply.
     private func act(on register: Int, then next: @escaping @Sendable (Bool) -> Void) {
         let choice = world.random { $0.pick(0...99) }
         if choice < 40 { return read(register, then: next) }
@@ -151,11 +151,11 @@ final class RegisterClients: @unchecked Sendable {
         return (try? reader.read(UInt64.self)).map { Int($0) } ?? 0
     }
 
-    /// What the registers should have put aside.
+    /// The checks of the registers' archives.
     var judges: [ArchiveChecker.Judge] {
         (0..<Self.registers).map { register in
             .init(entity: entity(register)) { [self] entries in
-                // What cannot be read was never written.
+                // An entry that cannot be decoded counts as a value that was never written.
                 trouble(
                     entries.map { (try? RegisterEvent(decoding: $0.content)).map { number($0.value) } ?? 0 }, register)
             }
@@ -169,7 +169,7 @@ final class RegisterClients: @unchecked Sendable {
         return found.subtracting(tried[register]).min().map { "value \($0) was never written" }
     }
 
-    /// What the clients were told, and no order of their calls explains.
+    /// Describes the first replies that no order of the calls explains.
     func firstViolation() -> String? {
         let model = VersionedRegister()
         for (register, all) in operations.enumerated() {
@@ -189,8 +189,8 @@ final class RegisterClients: @unchecked Sendable {
         return nil
     }
 
-    /// The operations, and of those without an answer what reads tell of them: a value that was read was written with the
-    /// version that was read, before the read was answered.
+    /// Returns the operations, and completes those without a reply from what reads reveal: a value that was read was
+    /// written with the version that was read, before the read returned.
     private static func withKnownOutcomes(_ all: [Operation]) -> [Operation] {
         var seen: [Int: (version: Int?, by: Int64)] = [:]
         for operation in all {
@@ -199,7 +199,7 @@ final class RegisterClients: @unchecked Sendable {
             }
             seen[value] = (version, min(completed, seen[value]?.by ?? .max))
         }
-        // What certainly had no effect is no operation.
+        // Drop the operations that certainly had no effect.
         return all.filter { $0.invoked != .max }.map { operation in
             guard operation.completed == nil, let found = operation.input.written.flatMap({ seen[$0] }) else {
                 return operation

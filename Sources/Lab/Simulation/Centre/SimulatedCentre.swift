@@ -15,11 +15,11 @@ final class SimulatedCentre: @unchecked Sendable {
         var arrivals = TimeSpan.seconds(60)
         /// Whether agents and customers do anything but accept and finish.
         var isUnruly = true
-        /// Whether desktops wait to be told what to do.
+        /// Whether desktops act only on the caller's command.
         var isPassive = false
-        /// Whether some agents have time after a contact only when they ask for it.
+        /// Whether some agents get after-contact time only on request.
         var asksForWrapUp = false
-        /// Whether it knows whose conversations are.
+        /// Whether conversations have known customers.
         var knowsCustomers = false
         /// Stages, rings and cascades; nil where every queue has the standard method alone.
         var rules: SimulatedRules?
@@ -33,7 +33,7 @@ final class SimulatedCentre: @unchecked Sendable {
     private(set) var customers: [Customer] = []
     private(set) var workItems: [SimulatedWorkItem] = []
     private var world: SimulatedWorld { cluster.world }
-    /// False once faults are over: everybody behaves, so that everything can end.
+    /// False once faults are over. All clients then cooperate, so that everything can end.
     private(set) var isUnruly: Bool
     private var documents: [CentreChange.What] = []
     private var rules: SimulatedRules?
@@ -60,7 +60,7 @@ final class SimulatedCentre: @unchecked Sendable {
             if world.chance(500) { skills.append(HeldSkill(skill: "french")) }
             let chats = world.random { Int($0.pick(1...3)) }
             var utilization = UtilizationRules(media: [.chat: .init(maximum: chats)])
-            // Now and then a call or a chat may come into an email.
+            // Now and then a call or a chat may interrupt an email.
             if world.chance(300) { utilization.media[.email] = .init(mayBeInterruptedBy: [.voice, .chat]) }
             let reconnect = TimeSpan.seconds(world.random { $0.pick(1...60) })
             documents.append(
@@ -100,7 +100,7 @@ final class SimulatedCentre: @unchecked Sendable {
 
     private func membership(of agent: AgentID) -> Membership { rules?.membership(of: agent) ?? Membership(agent) }
 
-    /// Whom the next conversation aims at.
+    /// Draws the target agents of the next conversation.
     func drawTargets() -> TargetedAgents { rules?.targets(among: settings.agents) ?? TargetedAgents() }
 
     /// Configures the centre; again after the configuration was lost with a wiped node.
@@ -151,7 +151,8 @@ final class SimulatedCentre: @unchecked Sendable {
         }
     }
 
-    /// Half way through the arrivals each queue gets another factor, and a third while it may still be ranking anew.
+    /// Halfway through the arrivals each queue gets a new priority factor, and a third one while it may still be
+    /// re-ranking.
     private func changeRanks() {
         let middle = settings.arrivals.microseconds / 2
         for case .queue(let id, var queue?) in documents {
@@ -172,7 +173,7 @@ final class SimulatedCentre: @unchecked Sendable {
         }
     }
 
-    /// From now on nobody declines, abandons or goes off queue, and no fault happens.
+    /// From now on no client declines, abandons or goes off queue, and no fault happens.
     func calmDown() {
         isUnruly = false
         for desktop in desktops {
@@ -181,10 +182,12 @@ final class SimulatedCentre: @unchecked Sendable {
         }
     }
 
-    /// Runs until everything is over, or for `timeout` behind the last rest of a conversation: one that five offers did not
-    /// place is kept from everybody until a time that its queue has written down (routing-semantics 5), and no longer.
+    /// Runs until everything has ended, or until `timeout` after the last conversation's rest. A conversation that five
+    /// offers did not place rests: it is withheld from all agents exactly until a time that its queue has logged
+    /// (routing-semantics 5).
     ///
-    /// An offer that a desktop has ignored by now is waited for as well: after a wipe a queue lets it ring for the usual minutes.
+    /// It also waits for an offer that a desktop has already ignored, because after a wipe a queue lets it ring for the
+    /// default minutes.
     func runToEnd(within timeout: TimeSpan, unless isStopped: () -> Bool) {
         let begin = world.now
         var end = begin + timeout

@@ -3,7 +3,7 @@ internal import Routing
 
 /// Stages, rings and cascades of a centre (routing-semantics 4), short enough that all are over long before a run is.
 ///
-/// They have dice of their own: a centre without them is drawn as if there were none.
+/// They have their own random generator, so that they do not change the other draws of a run.
 struct SimulatedRules {
     private var dice: SeededRandom
 
@@ -13,7 +13,7 @@ struct SimulatedRules {
         .milliseconds(dice.pick(milliseconds))
     }
 
-    /// How the queue of this number finds agents. Its backup has a lower number, so that it is there before.
+    /// Draws the routing rules of a queue. Its backup queue has a lower number, so that it is created first.
     mutating func routing(ofQueue number: Int) -> RoutingRules {
         var rules = RoutingRules()
         if dice.chance(500) { rules.lastAgent = span(200...3_000) }
@@ -35,7 +35,7 @@ struct SimulatedRules {
 
     static let groups = ["early", "late"]
 
-    /// How this queue, or one before it, stands.
+    /// Draws conditions on the state of this queue or an earlier one.
     private mutating func conditions(ofQueue number: Int) -> [ConditionalRule] {
         (0..<dice.pick(1...3)).map { _ in
             let queue = QueueID("q\(dice.pick(1...Int64(number)))")
@@ -45,7 +45,7 @@ struct SimulatedRules {
         }
     }
 
-    /// What leaves the queue, towards lower numbers, so that everything comes to an end.
+    /// Draws an overflow rule. Work flows only to lower numbers, so that it cannot cycle.
     mutating func overflow(ofQueue number: Int) -> Overflow? {
         guard dice.chance(300) else { return nil }
         let below = number > 1 && dice.chance(700) ? QueueID("q\(dice.pick(1...Int64(number - 1)))") : nil
@@ -56,7 +56,7 @@ struct SimulatedRules {
         return overflow
     }
 
-    /// Each member is reached in the end: three rings, of which two can be left.
+    /// Draws one of three rings. The first two expire, so every member is reached in the end.
     mutating func membership(of agent: AgentID) -> Membership {
         var member = Membership(agent)
         member.ring = Int(dice.pick(1...3))
@@ -64,7 +64,7 @@ struct SimulatedRules {
         return member
     }
 
-    /// Whom a conversation aims at, members of its queue or not.
+    /// Draws a conversation's target agents, who need not be members of its queue.
     mutating func targets(among agents: Int) -> TargetedAgents {
         let numbers = 1...Int64(agents)
         var targets = TargetedAgents()

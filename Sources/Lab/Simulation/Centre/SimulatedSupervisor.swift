@@ -2,10 +2,9 @@ internal import Cluster
 internal import Primitives
 internal import Routing
 
-/// A supervisor, and a program of somebody's, who ask everybody everything and step in: what customers and desktops never
-/// do.
+/// A supervisor and an integration. They send the queries and interventions that customers and desktops never send.
 ///
-/// They have dice of their own: a centre without them is drawn as if there were none.
+/// They have their own random generator, so that they do not change the other draws of a run.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class SimulatedSupervisor: @unchecked Sendable {
@@ -15,7 +14,7 @@ final class SimulatedSupervisor: @unchecked Sendable {
     private var world: SimulatedWorld { centre.cluster.world }
     /// Each request that changes something has a key of its own.
     private var asked = 0
-    /// What was parked and taken up again.
+    /// The conversations that were parked and resumed.
     private(set) var unparked: Set<ConversationID> = []
 
     init(centre: SimulatedCentre, seed: UInt64) {
@@ -57,7 +56,7 @@ final class SimulatedSupervisor: @unchecked Sendable {
         case 1: calls.call(AgentCommand.heartbeat, on: agent.entity, key: nil) { _ in }
         default:
             calls.call(AgentCommand.directCall(true), on: agent.entity, key: key()) { _ in }
-            // It ends, whatever else does: an agent on the phone gets no calls.
+            // The direct call always ends, because an agent on the phone gets no calls.
             world.after(.microseconds(dice.pick(100_000...5_000_000))) { [self] in
                 calls.call(AgentCommand.directCall(false), on: agent.entity, key: key()) { _ in }
             }
@@ -78,7 +77,7 @@ final class SimulatedSupervisor: @unchecked Sendable {
         ]
         let place = Int(dice.pick(0...9))
         if place < requests.count { return calls.call(requests[place], on: id.entity, key: key()) { _ in } }
-        // Whatever is held or parked goes on.
+        // Held or parked work is always resumed.
         let (first, then): (HandlingChange, HandlingChange) = dice.chance(500) ? (.hold, .resume) : (.park, .unpark)
         if then == .unpark { unparked.insert(id) }
         calls.call(ConversationCommand.handle(first, by: nil), on: id.entity, key: key()) { _ in }
@@ -87,8 +86,8 @@ final class SimulatedSupervisor: @unchecked Sendable {
         }
     }
 
-    /// Does what only fits what is under way: asks for a code, stops listening, has somebody consulted and then talk with the
-    /// customer, too.
+    /// Intervenes as the conversation's state allows: requests a code, stops listening, or starts a consult and turns
+    /// it into a conference.
     private func stepIn(_ id: ConversationID) {
         calls.call(ConversationCommand.view, on: id.entity, key: nil) { [self] reply in
             guard case .view(let seen) = reply, seen.owner != nil else { return }

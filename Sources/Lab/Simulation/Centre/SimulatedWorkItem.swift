@@ -121,7 +121,7 @@ final class SimulatedWorkItem: @unchecked Sendable {
         centre.calls.call(command, on: id.entity, key: key, answered: answered)
     }
 
-    /// Clients are promised nothing once a shard has lost its only copy.
+    /// Clients have no guarantees once a shard has lost its only copy.
     private func require(_ holds: Bool, _ problem: String) {
         if !holds, centre.cluster.wipes == 0 { centre.cluster.ledger.report("work item: \(id) \(problem)") }
     }

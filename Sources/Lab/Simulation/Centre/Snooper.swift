@@ -2,7 +2,7 @@ internal import Cluster
 internal import Primitives
 internal import Routing
 
-/// Somebody who reads the queues' events and guesses offer ids: tickets and attempts are known, the nonce is not.
+/// An attacker who reads the queues' events and guesses offer ids. It knows tickets and attempts, but not the nonce.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class Snooper: @unchecked Sendable {
@@ -11,7 +11,7 @@ final class Snooper: @unchecked Sendable {
 
     init(cluster: SimulatedCluster) { self.cluster = cluster }
 
-    /// Tries to accept something that is offered to somebody.
+    /// Tries to accept another agent's offer.
     func guess(_ snapshot: ClusterSnapshot) {
         let offered = snapshot.contents.queues.values.flatMap { queue in
             queue.tickets.compactMap { queued -> (QueueID, Ticket, QueuedTicket.Attempt)? in

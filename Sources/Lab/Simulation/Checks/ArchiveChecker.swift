@@ -2,11 +2,11 @@ internal import Cluster
 internal import NodeLog
 internal import Primitives
 
-/// Asks every replica for all that some entities have put aside, when faults are over.
+/// Reads the whole archive of some entities from every replica, once faults are over.
 ///
 /// Proof for `@unchecked Sendable`: used on the simulator's one thread.
 final class ArchiveChecker: @unchecked Sendable {
-    /// Says what is wrong with what an entity has put aside.
+    /// Checks the archived entries of one entity.
     struct Judge: Sendable {
         let entity: EntityID
         let trouble: @Sendable ([ArchivedEntry]) -> String?
@@ -18,7 +18,7 @@ final class ArchiveChecker: @unchecked Sendable {
 
     private init(_ cluster: SimulatedCluster) { self.cluster = cluster }
 
-    /// Until each replica has all of it, or the time is over.
+    /// Repeats the check until every replica has all entries, or the time is up.
     static func firstViolation(in cluster: SimulatedCluster, by judges: [Judge], within timeout: TimeSpan) -> String? {
         let world = cluster.world
         let end = world.now + timeout

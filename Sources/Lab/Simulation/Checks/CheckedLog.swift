@@ -2,8 +2,8 @@ internal import Cluster
 internal import Primitives
 internal import Routing
 
-/// What the logs of all nodes have told their shards in a run, held against the promises of Raft (paper, figure 3):
-/// election safety, state machine safety, and leadership that was asked for.
+/// Records what the logs of all nodes have reported to their shards, and checks it against Raft's guarantees (figure 3
+/// of the paper): election safety and state machine safety. It also checks confirmations of leadership.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, on its one thread.
 final class CommitLedger: @unchecked Sendable {
@@ -11,33 +11,33 @@ final class CommitLedger: @unchecked Sendable {
         /// What was committed at each index, on whatever node.
         var records: [UInt64: [UInt8]] = [:]
         var leaders: [UInt64: NodeID] = [:]
-        /// The newest term in which a node was told that it leads.
+        /// The newest term in which a node was notified that it leads.
         var newestTerm: UInt64 = 0
-        /// When a node was last told that it leads.
+        /// When a node was last notified that it leads.
         var changed = Instant.zero
-        /// What its leader has appended and not committed, in order, and since when.
+        /// The records that the leader has appended and not committed, in order, with their times.
         var waiting: ArraySlice<(record: [UInt8], since: Instant)> = []
-        /// When a record was last committed that had waited for long.
+        /// The time of the last slow commit.
         var heldUp = Instant.zero
         /// The newest committed change of the members, and the decision that it carried out.
         var members: (index: UInt64, decision: UInt64) = (0, 0)
     }
 
-    /// A commit that takes longer was held up: by a hand-over, say, which makes proposals wait. A queue's bid leaves behind
-    /// its commits, so it has then missed the agent's window (routing-semantics, promise 4).
+    /// A commit that takes longer is slow, for example because a handover delays proposals. A queue sends its bid only
+    /// after its commits, so the bid then misses the agent's window (routing-semantics, guarantee 4).
     private static let promptCommit = ProtocolTiming.bidWindow
 
     private let world: SimulatedWorld
 
-    /// Both by the number of the group.
+    /// Both are indexed by group number.
     private var shards: [Shard]
     private var stirred: [Bool]
     private(set) var violation: String?
-    /// How often a node was told that it leads.
+    /// How often a node was notified that it leads.
     private(set) var leaderships: UInt64 = 0
-    /// When a log last took something in, or told a shard something that may change it.
+    /// When a log last accepted a record, or sent its shard an event that may change it.
     private(set) var lastEvent = Instant.zero
-    /// New leaders and commits that were held up go into the trace.
+    /// Whether new leaders and slow commits go into the trace.
     var isFollowed = false
 
     init(world: SimulatedWorld, groups: Int) {
@@ -53,7 +53,7 @@ final class CommitLedger: @unchecked Sendable {
         stirred[Int(shard.number)] = true
     }
 
-    /// By the number of the group, whether a log of it has taken in or told something since the last question.
+    /// Returns, by group number, whether any of the group's logs has been active since the last call.
     func takeStirred() -> [Bool] {
         defer { stirred = Array(repeating: false, count: shards.count) }
         return stirred
@@ -75,7 +75,7 @@ final class CommitLedger: @unchecked Sendable {
     /// Returns the committed records of a shard in log order.
     func records(of shard: ShardID) -> [[UInt8]] { self[shard].records.sorted { $0.key < $1.key }.map(\.value) }
 
-    /// The leader of a shard has a record that is to be committed.
+    /// Records that a shard's leader has appended a record.
     func appended(_ record: [UInt8], to shard: ShardID, in term: UInt64) {
         guard term == newestTerm(of: shard) else { return }
         self[shard].waiting.append((record, world.now))
@@ -96,7 +96,7 @@ final class CommitLedger: @unchecked Sendable {
         leaderships += 1
     }
 
-    /// The members of a group as its leader knows them: one change at a time, and none that undoes a later decision.
+    /// Checks a group's members as its leader sees them: one change at a time, and none that undoes a later decision.
     func leads(_ configuration: LedConfiguration, on node: NodeID) {
         let shard = configuration.shard
         if configuration.pending > 1 {
@@ -117,13 +117,13 @@ final class CommitLedger: @unchecked Sendable {
     /// The newest leadership of a shard at this moment.
     func newestTerm(of shard: ShardID) -> UInt64 { self[shard].newestTerm }
 
-    /// Who was last told that it leads the shard.
+    /// Returns the node that was last notified that it leads the shard.
     func leader(of shard: ShardID) -> NodeID? { self[shard].leaders[newestTerm(of: shard)] }
 
-    /// When a node was last told that it leads the shard.
+    /// Returns when a node was last notified that it leads the shard.
     func lastChange(of shard: ShardID) -> Instant { self[shard].changed }
 
-    /// When a record of the shard last waited for long; now, if one does.
+    /// Returns the time of the shard's last slow commit, or now if a record is overdue.
     func lastHeldUp(of shard: ShardID) -> Instant {
         guard let first = self[shard].waiting.first, world.now - first.since > Self.promptCommit else {
             return self[shard].heldUp
@@ -131,13 +131,13 @@ final class CommitLedger: @unchecked Sendable {
         return world.now
     }
 
-    /// A leadership was confirmed that was asked about when a newer one had begun already.
+    /// Reports that a leadership was confirmed, although a newer one had begun before the confirmation was requested.
     func confirmedTooLate(_ node: NodeID, _ shard: ShardID, _ term: UInt64) {
         report(
             "log: \(node) is told that it leads shard \(shard) in term \(term), though a later leader was told before")
     }
 
-    /// The only copy of these shards is gone; they begin anew.
+    /// Resets the shards that have lost their only copy.
     func forget(where isLost: (ShardID) -> Bool) {
         for number in shards.indices where isLost(ShardID(UInt32(number))) { shards[number] = Shard() }
     }
@@ -145,14 +145,14 @@ final class CommitLedger: @unchecked Sendable {
     func report(_ text: String) { violation = violation ?? text }
 }
 
-/// The replicated log of a node with the ledger beside it.
+/// A node's replicated log, wrapped so that the ledger checks it.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, on its one thread.
 final class CheckedLog: ShardLog, @unchecked Sendable {
     private let log: ReplicatedLog
     private let node: NodeID
     private let ledger: CommitLedger
-    /// The questions under way: the term that asked, and whether a later one had begun by then.
+    /// The leadership confirmations in flight: the requesting term, and whether a later term had begun by then.
     private var rounds: [ShardID: [UInt64: (term: UInt64, isOver: Bool)]] = [:]
 
     init(_ log: ReplicatedLog, node: NodeID, ledger: CommitLedger) {
@@ -162,11 +162,12 @@ final class CheckedLog: ShardLog, @unchecked Sendable {
     }
 
     func open(_ shard: ShardID, tell: @escaping @Sendable (ShardLogEvent) -> Void) {
-        // The log must not keep what keeps the log: a node that has crashed is never stopped.
+        // Avoid a reference cycle: a crashed node is never stopped, so nothing would break it.
         log.open(shard) { [weak self] event in
             guard let self else { return tell(event) }
             check(event, of: shard)
-            // The run is over at its next check; a shard that heard more of a broken log would end the process first.
+            // The run ends at its next check. A shard that received more events from a broken log would crash the
+            // process first.
             if ledger.violation == nil { tell(event) }
         }
     }

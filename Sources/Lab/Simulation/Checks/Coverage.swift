@@ -3,17 +3,17 @@ internal import Primitives
 internal import Routing
 internal import Synchronization
 
-/// How often each command was decided upon and each event logged, by name, of every kind of entity: what never occurs is
-/// not tested, whatever the seeds say.
+/// Counts each command and event of every entity kind, by name. One that never occurs is not tested, however many seeds
+/// pass.
 public struct Coverage: Sendable {
-    /// `conversation command abandon` to how often.
+    /// The counts by name, such as `conversation command abandon`.
     public private(set) var counts: [String: UInt64] = [:]
 
     public init() {}
 
     public mutating func add(_ other: Coverage) { counts.merge(other.counts) { $0 + $1 } }
 
-    /// What these entities know, and nobody has asked or logged.
+    /// The commands and events that never occurred.
     public var missing: [String] { Self.known.filter { counts[$0] == nil } }
 
     public static let known: [String] = {
@@ -26,8 +26,8 @@ public struct Coverage: Sendable {
         return Set(all + names(of: WorkItemState.self)).subtracting(impossible).sorted()
     }()
 
-    /// Centre and audit have no timers, and only in a replay does a queue tell agents of work before it is free.
-    /// Runs are too short for keys to expire, or for the data of rules to be reviewed.
+    /// The cases that cannot occur. The configuration and the audit have no timers, and only in a replay does a queue
+    /// announce work before it is free. Runs are too short for keys to expire, or for the data of rules to be reviewed.
     /// Two events of conversations occur only inside those of work items.
     private static let impossible: Set = [
         "conversation event shelved", "conversation event subjectSet",
@@ -40,7 +40,7 @@ public struct Coverage: Sendable {
         cases(E.Command.self).map { "\(E.kind) command \($0)" } + cases(E.Event.self).map { "\(E.kind) event \($0)" }
     }
 
-    /// The names of the cases of an enumeration, read from the wire: its tag, and then bytes that fit anything short.
+    /// Finds the case names of an enumeration by decoding each tag, followed by bytes that fit any short payload.
     private static func cases<Value: WireValue>(_ type: Value.Type) -> [String] {
         (0...UInt8.max).compactMap { tag in
             for filler in 0...2 as ClosedRange<UInt8> {
@@ -55,7 +55,7 @@ public struct Coverage: Sendable {
         Mirror(reflecting: value).children.first?.label ?? "\(value)"
     }
 
-    /// By kind of entity, whether it is an event, and the tag that it has on the wire: names would take much of a run's time.
+    /// Identifies a command or event by entity kind and wire tag, because names would take much of a run's time.
     private struct Tag: Hashable {
         let kind: EntityKind
         let isEvent: Bool
@@ -64,7 +64,7 @@ public struct Coverage: Sendable {
 
     private static let shared = Mutex<[Tag: (name: String, count: UInt64)]>([:])
 
-    /// Decisions have no way out of an entity but their result, so the counted entities write here; one run at a time.
+    /// A decision has no output but its result, so the counted entities write to this shared state, one run at a time.
     /// Also reports a command or event that needs a newer format than its shard has.
     static func count<E: Entity>(_ command: E.Command, _ events: [E.Event], of type: E.Type, at format: FormatVersion) {
         shared.withLock { counts in
@@ -82,13 +82,13 @@ public struct Coverage: Sendable {
         }
     }
 
-    /// What was counted since the last time.
+    /// Returns and resets the counts.
     static func take() -> Coverage {
         shared.withLock { counts in
             defer { counts = [:] }
             var coverage = Coverage()
             for (tag, counted) in counts {
-                // A case may have a short and a long form.
+                // A case may have a short and a long encoding.
                 let name = "\(tag.kind) \(tag.isEvent ? "event" : "command") \(counted.name)"
                 coverage.counts[name, default: 0] += counted.count
             }
@@ -97,7 +97,7 @@ public struct Coverage: Sendable {
     }
 }
 
-/// A production entity whose commands and events are counted, and shown to whoever follows it.
+/// A production entity whose commands and events are counted, and traced if the entity is followed.
 struct Counted<E: Entity>: Entity {
     typealias Command = E.Command
     typealias Event = E.Event

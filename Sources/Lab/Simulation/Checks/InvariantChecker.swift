@@ -1,14 +1,14 @@
 internal import Primitives
 internal import Routing
 
-/// What must hold at every moment in the committed state of the nodes that run (routing-semantics 13; offer-protocol
-/// section 7: I1–I4, I7; docs/models/offer_change.py: I9).
+/// Checks the invariants of the running nodes' committed state: the guarantees of docs/design/routing-semantics.md,
+/// I1–I4 and I7 of docs/design/offer-protocol.md, and I9 of docs/models/offer_change.py.
 struct InvariantChecker {
     let snapshot: ClusterSnapshot
     let now: Instant
     /// Largest difference of a node's clock from virtual time.
     let clockError: TimeSpan
-    /// What agents have parked and taken up again, which asks for no room (routing-semantics 6).
+    /// The work that agents have parked and resumed, which needs no free capacity (routing-semantics 6).
     var unparked: Set<ConversationID> = []
 
     /// How late a timer may be noticed by this check.
@@ -16,9 +16,9 @@ struct InvariantChecker {
 
     private var contents: ClusterSnapshot.Contents { snapshot.contents }
 
-    /// The first violation by its text, which hash order does not change; or nil.
+    /// Returns the first violation in text order, which does not depend on hash order, or nil.
     func firstViolation() -> String? {
-        // Only timers ask what time it is: all else holds for as long as nothing changes.
+        // Only the timer checks depend on the time. All others stay valid while the state is unchanged.
         if contents.soundWith == unparked, areTimersKept { return nil }
         var found: [String] = []
         var standing: [ConversationID: Int] = Dictionary(minimumCapacity: contents.ongoing.count)
@@ -51,7 +51,8 @@ struct InvariantChecker {
         holdsSlot(queue, queued) ?? timers(queue, queued) ?? isStuck(queue, queued)
     }
 
-    /// I1: one live ticket and one connected owner per conversation in the queues' logs, those who take part apart (I10).
+    /// I1: one live ticket and one connected owner per conversation in the queues' logs, not counting participants
+    /// (I10).
     private func oneLiveTicket(_ conversation: ConversationState) -> String? {
         let id = conversation.id
         var live: [String] = []
@@ -96,7 +97,7 @@ struct InvariantChecker {
         }
     }
 
-    /// The conversation has asked for the end or transfer, which `over` may have told the agent already.
+    /// Whether the conversation has requested its end or transfer, which the agent may already know through `over`.
     private func isOver(_ queued: QueuedTicket) -> Bool {
         guard case .connected = queued.state else { return false }
         guard let conversation = snapshot.conversation(queued.ticket.conversation)?.value else { return true }
@@ -106,7 +107,7 @@ struct InvariantChecker {
         return conversation.ticket != queued.ticket || conversation.isLeaving || !conversation.isOpen
     }
 
-    /// Promise 7: no alert outlives its time, and none ended before it.
+    /// Guarantee 7: no alert outlives its time, and none ended before it.
     private func timers(_ queue: QueueState, _ queued: QueuedTicket) -> String? {
         for attempt in queued.finished where attempt.outcome == .unanswered {
             let offers = queue.settings.offers
@@ -120,7 +121,7 @@ struct InvariantChecker {
             let far = until > now + clockError + .seconds(3_600)
             return late || far ? "promise 7: the timer of \(queued.ticket) in \(queue.id) is lost" : nil
         case .scheduled:
-            // Word of a call in vain may come when the time of the next one is over already.
+            // The report of a failed call can arrive after the next attempt was due.
             let late = isLate(max(queued.waitingSince, queued.finished.last?.ended ?? .zero), in: queue.id)
             return late ? "promise 7: the callback \(queued.ticket) in \(queue.id) is forgotten" : nil
         case .waiting, .connected: return nil
@@ -133,14 +134,14 @@ struct InvariantChecker {
         return isLongPast(due) && isLongPast(snapshot.start(of: queue.entity))
     }
 
-    /// I2: what an agent has in hand fits its capacity.
+    /// I2: an agent's assigned work fits its capacity.
     private func withinCapacity(_ agent: AgentState) -> String? {
         if agent.settings.isDeleted {
             // Its slots remain until their queues free them.
             if case .gone = agent.connectionState, !agent.onQueue { return nil }
             return "I2: the deleted agent \(agent.id) has not released its work"
         }
-        // What the agent has begun itself, or was given by force, asks for no room.
+        // Work that the agent started itself, or got by force, needs no free capacity.
         let slots = agent.slots.filter {
             $0.isInHand && !$0.ignoresCapacity && !unparked.contains($0.ticket.conversation)
         }
@@ -154,7 +155,7 @@ struct InvariantChecker {
         let blocking = Set(slots.filter { !$0.isWrapUp || rules[$0.media].afterContactWorkBlocksAll }.map(\.media))
         for media in blocking {
             for other in blocking where other != media {
-                // One of them may have come into the other.
+                // One of them may have interrupted the other.
                 let isAllowed = rules[media].mayBeInterruptedBy.contains(other)
                 if isAllowed || rules[other].mayBeInterruptedBy.contains(media) { continue }
                 return "I2: \(agent.id) has \(media) and \(other) in hand at once"
@@ -172,7 +173,7 @@ struct InvariantChecker {
         return nil
     }
 
-    /// I4 between agent and queue: when nothing is under way, the two logs agree exactly.
+    /// I4 between agent and queue: when no message is in flight, the two logs agree exactly.
     private func slotsAgree(_ agent: AgentState) -> String? {
         for slot in agent.slots where !slot.isWrapUp {
             guard snapshot.isSettled(agent.id.entity, slot.queue.entity) else { continue }

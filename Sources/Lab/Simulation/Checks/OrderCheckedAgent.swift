@@ -1,7 +1,7 @@
 internal import Primitives
 internal import Routing
 
-/// The production agent, whose rings are held against what waits in all its queues (promise 4 across queues).
+/// The production agent, whose alerts are compared with the work waiting in all its queues (guarantee 4 across queues).
 struct OrderCheckedAgent: Entity {
     typealias Command = AgentCommand
     typealias Event = AgentEvent
@@ -43,7 +43,7 @@ struct OrderCheckedAgent: Entity {
         var after = state
         for event in events {
             if case .reserved(let work, let award) = event {
-                // The slot that the award kept was free for anything better.
+                // The slot that the award reserved was available for any better work.
                 var before = after
                 if let award { before.apply(.awardDropped(reservation: award), at: now) }
                 OrderLedger.record { $0.ring(work, at: before, award: award) }
@@ -59,7 +59,7 @@ struct OrderCheckedAgent: Entity {
 }
 
 extension AgentState {
-    /// The agent as if it had made no award: what it could take of its queues.
+    /// The agent without its awards, which shows what it could take from its queues.
     fileprivate var withoutAwards: AgentState {
         var copy = self
         for slot in slots {

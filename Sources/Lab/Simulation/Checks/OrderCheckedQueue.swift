@@ -1,8 +1,8 @@
 internal import Primitives
 internal import Routing
 
-/// The production queue with a naive reference beside it: every `held` must name the highest-ranked waiting ticket
-/// that this agent may take, by a scan of all tickets (promise 4, exact within one queue).
+/// The production queue with a naive reference beside it: every `held` must name the highest-ranked waiting ticket that
+/// this agent may take, by a scan of all tickets (guarantee 4, exact within one queue).
 struct OrderCheckedQueue: Entity {
     typealias Command = QueueCommand
     typealias Event = QueueEvent
@@ -12,7 +12,7 @@ struct OrderCheckedQueue: Entity {
     static var dueCommand: QueueCommand { QueueState.dueCommand }
     static func recoveredCommand(_ shard: ShardID) -> QueueCommand { QueueState.recoveredCommand(shard) }
 
-    /// Slices so small that the short lines of a run take several.
+    /// Uses slices so small that even a run's short waiting lists need several.
     static func freshSoft() -> QueueView {
         var view = QueueState.freshSoft()
         view.ticketsPerSlice = 1
@@ -65,7 +65,8 @@ struct OrderCheckedQueue: Entity {
                 for other in after.tickets.values where other.isInLine && other.rank < held.rank {
                     guard let snapshot = view[agent], media == nil || other.media == media else { continue }
                     let excluded = other.excludes(agent)
-                    // What a stage, a ring or a delay keeps from some is no measure for others, nor are members for who is none.
+                    // Skip tickets that a stage, ring or delay withholds from some agents, and agents who are not
+                    // members.
                     guard let asked = other.askedOfAll, after.settings.members.contains(where: { $0.agent == agent })
                     else { continue }
                     guard snapshot.skills.satisfies(asked), !excluded else { continue }

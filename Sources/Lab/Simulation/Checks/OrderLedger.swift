@@ -2,9 +2,10 @@ internal import Primitives
 internal import Routing
 internal import Synchronization
 
-/// What waits in every queue, as the queues' own decisions say, at virtual time: the other half of promise 4.
+/// The waiting tickets of every queue in virtual time, taken from the queues' own decisions, to check guarantee 4
+/// across queues.
 ///
-/// Decisions have no way out of an entity but their result, so the checked entities write here; one run at a time.
+/// A decision has no output but its result, so the checked entities write to this shared state, one run at a time.
 struct OrderLedger {
     struct Waiting {
         let ticket: Ticket
@@ -12,13 +13,13 @@ struct OrderLedger {
         let media: MediaType
         let skills: [SkillRequest]
         let excluded: Set<AgentID>
-        /// Since when it waits without a break.
+        /// The start of its current uninterrupted wait.
         let since: Instant
     }
 
     struct Line {
         var members: Set<AgentID> = []
-        /// Since when this is the list of members.
+        /// When the list of members last changed.
         var membersSince = Instant.zero
         var waiting: [ConversationID: Waiting] = [:]
     }
@@ -28,16 +29,16 @@ struct OrderLedger {
 
     /// The clock of the run; nil between runs.
     var now: (@Sendable () -> Instant)?
-    /// True when the shards of both have had a leader and a prompt connection long enough for every word to be in.
+    /// Whether both entities' shards have had a leader and a fast connection long enough for every message to arrive.
     var isPrompt: @Sendable (EntityID, EntityID) -> Bool = { _, _ in false }
-    /// The queues and agents whose decisions are written down, and where to.
+    /// The queues and agents whose decisions are traced, and the function that traces them.
     var followed: Set<String> = []
     var show: @Sendable (String) -> Void = { _ in }
     private var lines: [QueueID: Line] = [:]
-    /// Since when each agent can take something of a medium.
+    /// The time since which each agent has had capacity for each medium.
     private var freeSince: [AgentID: [MediaType: Instant]] = [:]
     private var found: [String] = []
-    /// When each agent awarded what it was not yet granted: the moment at which it chose among its bids.
+    /// For each award that is not granted yet, the moment at which the agent chose among its bids.
     private var awarded: [AgentID: [UInt64: Choice]] = [:]
 
     private struct Choice {
@@ -48,10 +49,10 @@ struct OrderLedger {
 
     private static let shared = Mutex(OrderLedger())
 
-    /// Writes down something that an entity or the run has seen.
+    /// Records an observation of an entity or of the run.
     static func record(_ write: (inout OrderLedger) -> Void) { shared.withLock { write(&$0) } }
 
-    /// Starts a run: what an earlier one left is forgotten.
+    /// Starts a run, and discards the state of the previous one.
     static func begin(
         now: @escaping @Sendable () -> Instant, isPrompt: @escaping @Sendable (EntityID, EntityID) -> Bool,
         following followed: Set<String>, show: @escaping @Sendable (String) -> Void
@@ -72,7 +73,7 @@ struct OrderLedger {
         }
     }
 
-    /// A decision, for whoever follows the entity.
+    /// Traces a decision, if the entity is followed.
     func decided(
         _ key: String, _ command: @autoclosure () -> Any, _ events: @autoclosure () -> [Any],
         _ outgoing: [Outgoing]
@@ -83,10 +84,10 @@ struct OrderLedger {
 
     mutating func report(_ violation: String) { found.append(violation) }
 
-    /// A node is gone: what its queues last decided may never have been durable.
+    /// Discards the queues of a failed node, whose last decisions may never have been durable.
     mutating func forget(where isLost: (QueueID) -> Bool) { lines = lines.filter { !isLost($0.key) } }
 
-    /// The line of a queue after a decision.
+    /// Records a queue's waiting list after a decision.
     mutating func update(_ queue: QueueState) {
         guard let now = now?() else { return }
         var line = lines[queue.id] ?? Line()
@@ -102,7 +103,7 @@ struct OrderLedger {
             guard queued.exclusions.retryAt == nil, let asked = queued.askedOfAll else { continue }
             let before = known[conversation]
             let excluded = Set(queued.exclusions.agents.keys)
-            // What has just been changed is news to the agents.
+            // A changed ticket counts as new, because the agents do not know the change yet.
             let goesOn =
                 before?.ticket == queued.ticket && before?.excluded == excluded && before?.rank == queued.rank
                 && before?.skills == asked
@@ -118,7 +119,7 @@ struct OrderLedger {
         if let now = now?() { awarded[agent, default: [:]][reservation] = Choice(time: now, isEarly: isEarly) }
     }
 
-    /// An agent after a decision, awards apart.
+    /// Records an agent's capacity after a decision, ignoring its awards.
     mutating func update(_ agent: AgentState) {
         guard let now = now?() else { return }
         let room = agent.room
@@ -130,16 +131,17 @@ struct OrderLedger {
         freeSince[agent.id] = since
     }
 
-    /// Whether the agent could take `other` only just before the choice, and `media` earlier, or a push closed the bid
-    /// window: then the choice fell when nobody could have known of the other.
+    /// Whether the agent chose before it could know of the other ticket. That holds if it gained capacity for `other`
+    /// only just before the choice, and either had capacity for `media` earlier or a push closed the bid window.
     private func wasDecidedBefore(_ media: MediaType, _ other: MediaType, _ agent: AgentID, _ choice: Choice) -> Bool {
         guard let since = freeSince[agent]?[media], let otherSince = freeSince[agent]?[other] else { return false }
         return (since < otherSince || choice.isEarly)
             && choice.time - otherSince < ProtocolTiming.bidWindow + .milliseconds(20)
     }
 
-    /// What waits elsewhere, ranks higher than `work` and may go to the agent, as far as its word must be in; the highest
-    /// first. What the agent has awarded itself is on its way to it and takes its place there already.
+    /// Returns the tickets of other queues that outrank `work`, may go to the agent, and whose messages must have
+    /// arrived, highest first. Tickets that the agent has awarded are left out, because they already occupy its
+    /// capacity.
     private func higher(than work: OfferedWork, for agent: AgentState, at now: Instant) -> [(QueueID, Waiting)] {
         let queues = agent.settings.queues.filter { queue in
             guard queue != work.queue, let line = lines[queue], line.members.contains(agent.id) else { return false }
@@ -154,13 +156,14 @@ struct OrderLedger {
         .sorted { ($0.1.rank, $0.1.ticket) < ($1.1.rank, $1.1.ticket) }
     }
 
-    /// An agent rings for `work`: nothing higher that it may take has waited elsewhere for longer than the window.
+    /// Checks an alert for `work`: no higher ticket that the agent may take has waited elsewhere for longer than the
+    /// window.
     mutating func ring(_ work: OfferedWork, at agent: AgentState, award: UInt64?) {
         let chosen = award.flatMap { awarded[agent.id]?.removeValue(forKey: $0) }
         guard let now = now?(), isPrompt(agent.id.entity, work.queue.entity) else { return }
         let choice = chosen ?? Choice(time: now, isEarly: false)
-        // The agent with what came too late to count: it may have been known all the same, and then what does not fit
-        // beside it was kept away by it, not by `work`.
+        // Tickets that arrived too late to count are added to this copy. The agent may still have known one, and then
+        // that ticket, not `work`, displaced whatever does not fit beside it.
         var rest = agent
         for (number, (queue, other)) in higher(than: work, for: agent, at: now).enumerated()
         where rest.room.free(other.media) > 0 {

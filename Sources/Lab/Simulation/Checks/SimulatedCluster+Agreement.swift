@@ -2,16 +2,16 @@ internal import Cluster
 internal import Membership
 internal import Primitives
 
-/// What all nodes have to agree on in the end.
+/// Checks that all nodes agree at the end of a run.
 extension SimulatedCluster {
-    /// Two replicas that have taken in the same records and hold something else, if there are any.
+    /// Describes two replicas that have applied the same records and have different states, if there are any.
     func differingReplicas() -> String? {
         let found = Digests()
         for node in alive { node.digests { found.take($0, of: node.id) } }
         return found.difference
     }
 
-    /// A node that does not take another one for alive, though both run, or misses a link; nil when all views are right.
+    /// Describes a node that considers another running node dead, or lacks a link; nil if all views are correct.
     func wrongMembership() -> String? {
         for node in alive {
             if let peer = node.membership.missingLink {

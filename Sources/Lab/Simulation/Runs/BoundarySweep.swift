@@ -2,8 +2,8 @@ internal import Cluster
 public import Primitives
 internal import Routing
 
-/// One queue, two agents and one conversation on three nodes; at two message boundaries something is done: an accept,
-/// a decline, an abandon, a crash of the node that is about to receive. All pairs of boundaries and of actions.
+/// One queue, two agents and one conversation on three nodes. At each of two message boundaries it injects an accept, a
+/// decline, an abandon, or a crash of the receiving node. It covers all pairs of boundaries and of actions.
 public struct BoundarySweep {
     public enum Action: String, Sendable, CaseIterable {
         case accept
@@ -123,7 +123,7 @@ public struct BoundarySweep {
         }
     }
 
-    /// Often while entities have word of each other, as seldom as anywhere while they wait.
+    /// Checks often while entities exchange messages, and at the usual rate while they wait.
     private func check(_ progress: Progress) {
         let isBusy = world.now < progress.lastMessage + .seconds(1)
         world.after(.milliseconds(isBusy ? 20 : 160)) { [self] in

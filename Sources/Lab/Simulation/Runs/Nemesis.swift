@@ -1,34 +1,34 @@
 internal import Cluster
 internal import Primitives
 
-/// Whatever goes wrong in a run: when, what, and to whom, all drawn from the seed.
+/// Injects a run's faults. Their times, kinds and targets are all drawn from the seed.
 ///
 /// Proof for `@unchecked Sendable`: used on the simulator's one thread, which the world checks at each use.
 final class Nemesis: @unchecked Sendable {
-    /// What may happen in a run.
+    /// The kinds of fault that a run allows.
     struct Powers {
         /// Disks are wiped, which a log with one copy does not survive.
         var wipes = false
-        /// Shards move, and nodes are emptied.
+        /// Shards move, and nodes are drained.
         var moves = false
-        /// Two nodes learn from each other from the beginning.
+        /// Two nodes hold learner replicas of each other's shards from the start.
         var pairs = false
-        /// Disks are full, fail and go bad, too.
+        /// Disks also fill up, fail and get corrupted.
         var hasDiskFaults = false
-        /// The node whose disk goes bad, by its place.
+        /// The index of the node whose disk gets corrupted.
         var decaying: Int?
         /// Whether every record has copies on other nodes from the beginning.
         var hasCopies = false
-        /// Strikes, in thousandths, that are partitions.
+        /// The share of faults that are partitions, in thousandths.
         var partitions = 0
-        /// Two nodes lose each other for so long that they give up leading.
+        /// Two nodes are disconnected from each other for so long that they give up their leaderships.
         var severs = false
         /// Clocks jump, stand still and run fast.
         var hasClockFaults = false
     }
 
     private enum ClockFault: String, CaseIterable {
-        /// It is set while its node is down.
+        /// The clock is set while its node is down.
         case clockJump
         case clockFast, clockFrozen
         /// The virtual machine stands still, and its clock with it.
@@ -37,7 +37,7 @@ final class Nemesis: @unchecked Sendable {
 
     private enum DiskFault: String, CaseIterable { case full, failedSync, failedWrite, hungSync }
 
-    /// All that it counts, but for a strike that found nothing to do.
+    /// All kinds that it counts, except a fault that found no target.
     static let kinds =
         Partition.allCases.map(\.rawValue) + ClockFault.allCases.map(\.rawValue) + DiskFault.allCases.map(\.rawValue)
         + [
@@ -49,17 +49,17 @@ final class Nemesis: @unchecked Sendable {
     private let cluster: SimulatedCluster
     private let centre: SimulatedCentre
     private let registers: RegisterClients
-    /// The numbers of the strikes that happen; nil for all.
+    /// The numbers of the faults to inject; nil for all.
     private let only: Set<Int>?
     private var world: SimulatedWorld { cluster.world }
     private(set) var faults: [String: UInt64] = [:]
-    /// Each strike with its time, also those that were left out.
+    /// Each fault with its time, including the skipped ones.
     private(set) var strikes: [String] = []
-    /// Nothing goes wrong any more.
+    /// Whether fault injection has stopped.
     var isCalm = false
-    /// The furthest that it has put a clock off.
+    /// The largest clock error that it has caused.
     private(set) var clockError = TimeSpan.zero
-    /// No path is blocked beyond it.
+    /// No path stays blocked after this time.
     private var end = Instant.zero
 
     init(
@@ -75,16 +75,16 @@ final class Nemesis: @unchecked Sendable {
 
     func begin(until end: Instant) {
         self.end = end
-        // Some runs have long calm stretches: what is promised between prompt shards only shows there.
+        // Some runs have long calm periods, because the guarantees between responsive shards can only be checked then.
         let isCalmer = world.chance(250)
         let pause = world.random { $0.pick(isCalmer ? 10_000_000...25_000_000 : 300_000...4_000_000) }
-        // Half of the runs keep links prompt while they are up, so that promise 4 across queues is checked at length.
+        // Half of the runs keep links prompt while they are up, so that guarantee 4 across queues is checked at length.
         if world.chance(500) {
             cluster.network.delays.spikePerThousand = Int(world.random { $0.pick(0...30) })
             cluster.network.delays.softLossPerThousand = Int(world.random { $0.pick(0...300) })
             if world.chance(500) { cluster.network.delays.replayPerThousand = Int(world.random { $0.pick(1...100) }) }
         }
-        // The first comes early: no run with faults is without one.
+        // The first fault comes early, so that every run with faults has at least one.
         next(until: end, after: 0...10_000_000, pause)
         if powers.pairs { pair(until: end) }
     }
@@ -145,7 +145,7 @@ final class Nemesis: @unchecked Sendable {
         }
     }
 
-    /// Short ones only hold everything up; long ones outlast elections, and then the links.
+    /// Short partitions only delay messages. Long ones outlast the election timeout, and then the link timeout.
     private func partition() {
         let longest: Int64 = world.chance(300) ? 12_000_000 : 3_000_000
         let heals = min(end, world.now + world.span(100_000...longest))
@@ -209,7 +209,7 @@ final class Nemesis: @unchecked Sendable {
         clockError = max(clockError, clock.finalError)
     }
 
-    /// Two nodes or more, up to all, in one moment; they are back within a second.
+    /// Crashes two or more nodes at once, possibly all. They restart within a second.
     private func crashMany() {
         let all = world.shuffled(cluster.alive.map(\.id))
         guard all.count > 1 else { return }
@@ -221,7 +221,7 @@ final class Nemesis: @unchecked Sendable {
         }
     }
 
-    /// In half of the runs in which every shard can do without one node, one stays away while `work` is done.
+    /// In half of the runs in which every shard tolerates a lost node, keeps one node down while `work` runs.
     func withQuorumAlone(_ work: () -> Void) {
         let map = cluster.map
         guard powers.decaying == nil, map.groups.allSatisfy({ map.replicas(of: $0).count >= 3 }), world.chance(500),

@@ -1,22 +1,22 @@
 internal import Primitives
 
-/// The shapes in which a network falls apart (after Jepsen's nemeses, and FoundationDB's swizzle-clog).
+/// The shapes of network partitions (after Jepsen's nemeses, and FoundationDB's swizzle-clog).
 enum Partition: String, CaseIterable {
-    /// One node from all others.
+    /// One node is cut off from all others.
     case isolate
     case halves
     /// Each sees only its two neighbours: of five, each sees a majority, and no two the same.
     case ring
     /// Two halves, and one node that sees both.
     case bridge
-    /// Nothing of one node gets out.
+    /// One node's outgoing traffic is lost.
     case mute
     /// Nothing reaches one node.
     case deaf
     /// Paths are blocked one after the other, and come back in another order.
     case swizzle
 
-    /// - Parameter nodes: in an order that was drawn.
+    /// - Parameter nodes: in random order.
     func paths(among nodes: [NodeID]) -> [SimulatedNetwork.Path] {
         nodes.indices.flatMap { from in
             nodes.indices.filter { $0 != from && separates(from, $0, of: nodes.count) }.map {

@@ -1,9 +1,9 @@
-/// Makes a run that violates a promise smaller: with the fewest faults that still do it.
+/// Reduces a failing run to the fewest faults that still cause its violation.
 ///
-/// Faults are left out by halves, quarters and so on (delta debugging, Zeller 1999), as long as what is violated stays the
-/// same. What is left out changes everything that comes after it, so the result is small, not the smallest.
+/// Faults are removed by halves, quarters and so on (delta debugging, Zeller 1999), as long as the kind of violation
+/// stays the same. Removing a fault changes everything after it, so the result is small but not minimal.
 public struct Shrinking {
-    /// Runs that are tried.
+    /// The most runs that are tried.
     public static let limit = 60
 
     public private(set) var report: SimulationRun.Report
@@ -40,7 +40,7 @@ public struct Shrinking {
         strikes = Set(left)
     }
 
-    /// What is violated, without who did it.
+    /// Returns the kind of a violation, without the entities involved.
     private static func kind(_ violation: String?) -> Substring? {
         violation.map { $0.prefix { $0 != ":" } }
     }

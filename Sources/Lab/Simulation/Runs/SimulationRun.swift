@@ -2,21 +2,22 @@ internal import Cluster
 public import Primitives
 internal import Routing
 
-/// One seed: a drawn centre on a drawn cluster with drawn faults, checked while it runs; then everything calms down
-/// and must come to an end.
+/// The run of one seed: a random centre on a random cluster with random faults, checked while it runs. Then the faults
+/// stop, and all work must end.
 public struct SimulationRun {
     public struct Settings: Sendable {
         /// Virtual time with faults.
         public var faults = TimeSpan.seconds(90)
-        /// Virtual time for everything to end once faults stop and nothing that was refused too often rests.
+        /// The virtual time in which all work must end, once faults have stopped and no conversation rests after
+        /// repeated refusals.
         public var timeout = TimeSpan.seconds(240)
         public var isFaultFree = false
-        /// Full, failing and decaying disks in this run whatever the seed draws; otherwise every other seed has them.
+        /// Forces full, failing and corrupted disks in this run. Otherwise every other seed has them.
         public var alwaysDiskFaults = false
         /// Adds ``UseCaseClients``. Their traffic changes the whole run, so a seed has them only on request.
         public var hasUseCases: Bool
         public var planted: PlantedBug?
-        /// The nemesis does only what has these numbers; nil for everything.
+        /// The numbers of the faults to inject; nil for all.
         public var strikes: Set<Int>?
         /// Keys of queues and agents whose every decision is written into the trace.
         public var followed: Set<String> = []
@@ -29,7 +30,7 @@ public struct SimulationRun {
     }
 
     public struct Report: Sendable {
-        /// What ``faults`` can count.
+        /// The kinds of fault that ``faults`` can count.
         public static var kindsOfFault: [String] { Nemesis.kinds + ["replayedFrame"] }
 
         public let seed: UInt64
@@ -41,11 +42,11 @@ public struct SimulationRun {
         public let faults: [String: UInt64]
         /// What the nemesis did, in order; its numbers are those of ``Settings/strikes``.
         public let strikes: [String]
-        /// What the nodes' logs did with snapshots.
+        /// The snapshot counters of the nodes' logs.
         public let snapshots: [String: UInt64]
-        /// Registers of whose history nothing is known: looking for an order took too long.
+        /// The number of registers whose linearizability check reached its work limit.
         public let undecided: Int
-        /// How often a node was told that it leads a shard.
+        /// How often a node was notified that it leads a shard.
         public let leaderships: UInt64
         public let accepted: Int
         public let coverage: Coverage
@@ -72,7 +73,7 @@ public struct SimulationRun {
     public init(seed: UInt64, settings: Settings = Settings()) {
         self.seed = seed
         self.settings = settings
-        // What befell an entity may lie long before the check that fails.
+        // The cause may lie long before the failing check, so retain a longer trace.
         world = settings.followed.isEmpty ? SimulatedWorld(seed: seed) : SimulatedWorld(seed: seed, traceLimit: 100_000)
         var cluster = SimulatedCluster.Settings()
         var centre = SimulatedCentre.Settings()
@@ -84,7 +85,7 @@ public struct SimulationRun {
         } else {
             cluster.shardCount = [4, 16, 64][Int(world.random { $0.pick(0...2) })]
             cluster.longestCommit = world.chance(300) ? .zero : world.span(200...8_000)
-            // In some runs who was away for a moment needs a snapshot.
+            // In some runs, even a briefly absent node needs a snapshot.
             let isShort = world.chance(300)
             cluster.snapshotBytes = Int(world.random { $0.pick(1_000...(isShort ? 4_000 : 60_000)) })
             cluster.checkEvery = UInt64(world.random { $0.pick(1...200) })
@@ -94,7 +95,7 @@ public struct SimulationRun {
             cluster.clockOffset = world.random { isClockOff ? $0.pick(500_000...3_000_000) : $0.pick(0...200_000) }
             powers.hasClockFaults = isClockOff || world.chance(100)
             powers.partitions = world.chance(700) ? Int(world.random { $0.pick(50...400) }) : 0
-            // Not drawn: that would give every kept seed other dice.
+            // Derived from the seed instead of drawn, because another draw would change every recorded seed's run.
             powers.severs = seed % 11 == 8
             cluster.clockDrift = world.random { $0.pick(0...500) }
             centre.queues = Int(world.random { $0.pick(1...4) })
@@ -107,7 +108,7 @@ public struct SimulationRun {
             // The use cases guarantee nothing about a shard that has lost its only copy.
             if settings.hasUseCases { powers.wipes = false }
             if !powers.wipes {
-                // Two of which one learns, if somebody asks for it; others may join them.
+                // Two nodes, one of which becomes a learner on request. Others may join them.
                 let areTwo = cluster.replicationFactor == 1 && world.chance(600)
                 cluster.nodes = areTwo ? 2 : Int(world.random { $0.pick(3...5) })
                 powers.pairs = areTwo && world.chance(800)
@@ -116,7 +117,7 @@ public struct SimulationRun {
             if world.chance(500) || settings.alwaysDiskFaults {
                 powers.hasDiskFaults = true
                 cluster.slowSyncs = Int(world.random { $0.pick(0...10) })
-                // The disk of one node only goes bad: of everything two good copies are left.
+                // Only one node's disk gets corrupted, so two good copies of everything remain.
                 let node = Int(world.random { $0.pick(0...Int64(min(2, cluster.nodes - 1))) })
                 powers.hasCopies = cluster.replicationFactor == 3
                 if powers.hasCopies || cluster.nodes == 2 { powers.decaying = node }
@@ -143,7 +144,7 @@ public struct SimulationRun {
         nemesis = Nemesis(powers, of: self.cluster, self.centre, registers, only: settings.strikes)
     }
 
-    /// Four seeds in five evict a conversation within seconds of its end, while messages for it are still under way.
+    /// Four seeds in five evict a conversation within seconds of its end, while messages for it are still in flight.
     private static func historySettings(seed: UInt64) -> HistorySettings {
         var history = HistorySettings()
         history.evictAfter = .seconds([600, 0, 1, 0, 6][Int(seed % 5)])
@@ -151,7 +152,7 @@ public struct SimulationRun {
         return history
     }
 
-    /// Has a check of decisions find this, so long after the run's beginning: for tests that it is not overlooked.
+    /// Makes a decision check report this violation after a delay, so that tests can verify that it is not overlooked.
     package func plant(_ violation: String, after delay: TimeSpan) {
         world.after(delay) { OrderLedger.record { $0.report(violation) } }
     }
@@ -184,13 +185,15 @@ public struct SimulationRun {
 
     /// Proof for `@unchecked Sendable`: used on the simulator's one thread.
     private final class Progress: @unchecked Sendable {
-        /// The first one stays: checks go on beside those of the end, and neither may take back what the other has found.
+        /// Only the first violation is stored. Periodic checks run alongside the final ones, and neither may clear the
+        /// other's finding.
         private(set) var violation: String?
 
         func report(_ found: String?) { violation = violation ?? found }
     }
 
-    /// Faults stop for a quorum: everything that was acknowledged must end. Then every node runs, and the logs must agree.
+    /// Stops the faults for a quorum, after which all acknowledged work must end. Then starts every node, and the logs
+    /// must agree.
     private func finish(_ state: Progress) {
         nemesis.isCalm = true
         world.note("calm")
@@ -212,11 +215,11 @@ public struct SimulationRun {
             for line in cluster.inspect().summary(of: Array(open.prefix(5))) { world.note(line) }
             return
         }
-        // Moves that were under way come to their end, too.
+        // Shard moves in progress must finish too.
         let end = world.now + settings.timeout
-        // What somebody asked for in the last moment may begin only now.
+        // An operation that was requested at the last moment may start only now.
         repeat {
-            // Looked at now and then: it is a look at everything.
+            // Check only now and then, because the check inspects everything.
             while state.violation == nil, world.now < end, !cluster.isPlaced {
                 world.run(until: world.now + .milliseconds(200)) { state.violation != nil }
             }
@@ -244,7 +247,7 @@ public struct SimulationRun {
         state.report(useCases.unfinished.min().map { "use case \($0): not finished although faults are over" })
     }
 
-    /// Nothing is under way or held any more, and all that was put aside is there.
+    /// Checks that nothing is in flight or held any more, and that the archives are complete.
     private func checkWhatIsLeft(_ state: Progress) {
         var left = lookAtAll()
         if cluster.wipes == 0, left.underWay != nil {
@@ -273,12 +276,12 @@ public struct SimulationRun {
         state.report(foundWhileDeciding)
     }
 
-    /// What those who watch logs, decisions and clients have seen; they wait to be asked.
+    /// Collects the violations that the observers of logs, decisions and clients have recorded.
     private var foundWhileDeciding: String? {
         cluster.ledger.violation ?? OrderLedger.takeViolations().first ?? centre.snooper.violation
     }
 
-    /// A group that is being handed over just then has no leader to look at: it is waited for.
+    /// Inspects all shards. Waits for any group that has no leader because it is being handed over.
     private func lookAtAll() -> ClusterSnapshot {
         let end = world.now + .seconds(5)
         var look = cluster.inspect()
@@ -290,7 +293,8 @@ public struct SimulationRun {
         return look
     }
 
-    /// What a client was told and must not have been. A log that began anew keeps no promise about the old one.
+    /// Describes a reply that a register client must not have received. After a wipe, the guarantees about the old log
+    /// do not apply.
     private var registerViolation: String? { cluster.wipes > 0 ? nil : registers.firstViolation() }
 
     private func check(_ state: Progress) {

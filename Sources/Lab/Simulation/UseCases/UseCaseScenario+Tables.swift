@@ -8,7 +8,8 @@ internal import Routing
 extension UseCaseScenario {
     private var table: RuleID { RuleID(.table, name) }
 
-    /// No acknowledged version is lost or overwritten, and each interaction has the outputs of the version that it names.
+    /// No acknowledged version is lost or overwritten, and each interaction has the outputs of the version that it
+    /// names.
     func checkTableVersionsRoute() async throws {
         guard await clients.awaitFormat(.v24) else { return }
         try await configure(queue)

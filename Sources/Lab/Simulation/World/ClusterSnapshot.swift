@@ -4,7 +4,7 @@ internal import Routing
 
 /// The committed state of every shard whose node runs.
 final class ClusterSnapshot {
-    /// What one replica held when it was looked at. Its entities are sorted by kind anew only when something was committed.
+    /// A replica's state at one inspection. Its entities are grouped by kind again only after a commit.
     final class Part: Sendable {
         let inspection: ShardInspection
         let leader: NodeID
@@ -21,7 +21,7 @@ final class ClusterSnapshot {
             }
         }
 
-        /// Whether both say the same of queues, agents, conversations and the messages between shards.
+        /// Whether both have the same queues, agents, conversations and messages between shards.
         fileprivate func isLike(_ other: Part) -> Bool {
             (entities === other.entities || entities.routeNothing && other.entities.routeNothing)
                 && inspection.epoch == other.inspection.epoch && inspection.epochs == other.inspection.epochs
@@ -78,13 +78,13 @@ final class ClusterSnapshot {
         }
     }
 
-    /// What routes, of all shards. Snapshots share it for as long as all their parts are alike.
+    /// The routing entities of all shards. Snapshots share this value as long as all their parts are alike.
     final class Contents {
         let queues: [QueueID: Queue]
         let agents: [AgentID: Shared<AgentState>]
         /// The conversations that have not ended.
         let ongoing: [Shared<ConversationState>]
-        /// The ``InvariantChecker/unparked`` of a check that has found nothing in it; nil before there was one.
+        /// The ``InvariantChecker/unparked`` of the last check that passed on this value; nil before there was one.
         var soundWith: Set<ConversationID>?
 
         fileprivate init(_ parts: [Part?]) {
@@ -105,7 +105,7 @@ final class ClusterSnapshot {
     private let parts: [Part?]
     let contents: Contents
 
-    /// When each node last started, went on, was no longer cut off, or had its disk back.
+    /// When each node last started, resumed, was reconnected, or got its disk back.
     private let started: [NodeID: Instant]
     private let world: SimulatedWorld
 
@@ -123,7 +123,7 @@ final class ClusterSnapshot {
         }
     }
 
-    /// Copies, in order: for rare looks.
+    /// Sorted copies, for infrequent use.
     var queues: [QueueState] { contents.queues.values.map { $0.state }.sorted { $0.id < $1.id } }
     var agents: [AgentState] { contents.agents.values.map { $0.value }.sorted { $0.id < $1.id } }
 
@@ -146,20 +146,20 @@ final class ClusterSnapshot {
         (shard(of: id.entity)?.inspection.entities[id.entity] as? Counted<WorkItemState>)?.state
     }
 
-    /// The groups that had no leader to look at.
+    /// The groups that had no leader to inspect.
     var unseen: [Int] { parts.indices.filter { parts[$0] == nil } }
     var registry: ClusterState? { parts.lazy.compactMap { $0?.entities.registry }.first?.value }
     /// The shards that wait for an acknowledgement, in order.
     var unsettled: [ShardInspection] { parts.compactMap { $0?.inspection }.filter { !$0.unsettled.isEmpty } }
 
-    /// When the last of the nodes that keep an entity started.
+    /// Returns the latest start among the nodes that host an entity.
     func start(of entity: EntityID) -> Instant {
         map.replicas(of: map.shard(of: entity)).compactMap { started[$0] }.max() ?? .zero
     }
 
     func shard(of entity: EntityID) -> Part? { parts[Int(map.shard(of: entity).number)] }
 
-    /// True when both shards run, know each other's epoch, and each has taken in all that the other has sent.
+    /// True when both shards run, know each other's epoch, and each has applied all that the other has sent.
     func isSettled(_ one: EntityID, _ other: EntityID) -> Bool {
         guard let left = shard(of: one), let right = shard(of: other) else { return false }
         return knows(left, right) && knows(right, left) && hasTaken(left, from: right) && hasTaken(right, from: left)
@@ -169,7 +169,7 @@ final class ClusterSnapshot {
         other.inspection.sent[one.inspection.shard] ?? 0 == one.inspection.taken[other.inspection.shard] ?? 0
     }
 
-    /// False while one has yet to learn that the other lost what it held.
+    /// False until `one` has learnt that `other` lost its state.
     func knows(_ one: Part, _ other: Part) -> Bool {
         one === other || one.inspection.epochs[other.inspection.shard].map { $0 == other.inspection.epoch } ?? true
     }
@@ -179,7 +179,7 @@ final class ClusterSnapshot {
         unsettled.first.map { "I5: \($0.shard) waits for ever for word from \($0.unsettled.sorted())" }
     }
 
-    /// Where queues and agents have not counted the same of the same interactions, once all of them are over.
+    /// Describes a difference between the queues' and the agents' counts of the same interactions, once all have ended.
     var differingFigures: String? {
         let counted = queues.flatMap { $0.figures.halfHours.all.flatMap(\.figures.media.values) }
         let taken = agents.flatMap { $0.figures.halfHours.all.flatMap(\.figures.queues.counts.values) }
@@ -202,12 +202,12 @@ final class ClusterSnapshot {
         return nil
     }
 
-    /// Until when the last of the conversations rests that were refused too often.
+    /// The latest end of a rest, among the conversations that were refused too often.
     var latestRest: Instant? {
         queues.flatMap { $0.tickets.values.compactMap(\.exclusions.retryAt) }.max()
     }
 
-    /// Until when the last of the offers rings that were made before then.
+    /// Returns the latest alert deadline among the offers made before `time`.
     func latestAlert(before time: Instant) -> Instant? {
         queues.flatMap(\.tickets.values).compactMap { queued -> Instant? in
             guard case .alerting(let attempt, let until) = queued.state, attempt.offered < time else { return nil }
@@ -215,7 +215,7 @@ final class ClusterSnapshot {
         }.max()
     }
 
-    /// Where these conversations stand, and how the agents are: for the log of a run that does not end.
+    /// Describes these conversations and the agents, for the trace of a run that does not end.
     func summary(of ids: [ConversationID]) -> [String] {
         var lines = ids.map { id -> String in
             guard let conversation = self.conversation(id)?.value else { return "\(id): unknown" }

@@ -1,14 +1,14 @@
 internal import Primitives
 
-/// What happens next in virtual time: earliest first, and in order of scheduling at one instant.
+/// The pending events in virtual time: earliest first, and in order of scheduling within one instant.
 struct EventQueue {
     struct Work {
-        /// Of the node that does it, if one does.
+        /// The life of the node that runs this work, if any.
         let life: NodeLife?
         let run: () -> Void
     }
 
-    /// Numbers alone, so that moving about in the heap counts no references.
+    /// Holds only numbers, so that moving it within the heap needs no reference counting.
     private struct Entry {
         let time: Int64
         let order: UInt64

@@ -9,7 +9,7 @@ final class NodeLife: Sendable {
     var isAlive: Bool { alive.load(ordering: .relaxed) }
     func end() { alive.store(false, ordering: .relaxed) }
 
-    /// The process stands still until then (SIGSTOP): nothing of it runs, and what comes in waits.
+    /// The process is paused until this time (SIGSTOP). It runs nothing, and incoming data waits.
     var standsUntil: Instant { Instant(microseconds: stillUntil.load(ordering: .relaxed)) }
     func stand(until end: Instant) { stillUntil.store(end.microseconds, ordering: .relaxed) }
 }

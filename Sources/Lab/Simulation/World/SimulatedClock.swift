@@ -3,7 +3,7 @@ internal import Primitives
 
 /// A node's clock: virtual time with an offset and a rate of its own.
 ///
-/// As that of a real node, it goes back only between two lives.
+/// Like a real node's clock, it goes back only across a restart.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class SimulatedClock: NodeClock, @unchecked Sendable {
@@ -11,7 +11,7 @@ final class SimulatedClock: NodeClock, @unchecked Sendable {
     private var offset: TimeSpan
     /// Parts per million.
     private let drift: Int64
-    /// While it runs at another rate, and what it gains in each microsecond then.
+    /// The period in which it runs at another rate, and its gain per microsecond then.
     private var spell: (since: Instant, length: TimeSpan, gain: Int64)?
 
     init(world: SimulatedWorld, offset: TimeSpan, drift: Int64) {
@@ -23,7 +23,7 @@ final class SimulatedClock: NodeClock, @unchecked Sendable {
         return now + error(at: now) + .microseconds((now - SimulatedWorld.origin).microseconds * drift / 1_000_000)
     }
 
-    /// How far it will be from virtual time, its drift aside.
+    /// Its final distance from virtual time, ignoring drift.
     var finalError: TimeSpan { .microseconds(abs(error(at: .distantFuture).microseconds)) }
 
     private func error(at time: Instant) -> TimeSpan {
@@ -36,6 +36,6 @@ final class SimulatedClock: NodeClock, @unchecked Sendable {
         spell = (world.now, length, rate - 1)
     }
 
-    /// While its node is down.
+    /// Sets the clock's error. Call it only while the node is down.
     func set(off error: TimeSpan) { (offset, spell) = (error, nil) }
 }

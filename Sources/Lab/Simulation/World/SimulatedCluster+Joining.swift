@@ -4,9 +4,9 @@ internal import Membership
 internal import NodeLog
 internal import Primitives
 
-/// The machines of a cluster, and those that come while it runs.
+/// The machines of a cluster, including those that join while it runs.
 extension SimulatedCluster {
-    /// Nodes that come in one run, at most.
+    /// The most nodes that join in one run.
     private static let joinersLimit = 2
 
     /// One of the computers.
@@ -18,7 +18,7 @@ extension SimulatedCluster {
         let disk = SimulatedDisk()
         var life: NodeLife
         var incarnation: UInt64
-        /// Of its disk, for those that join; founders have none.
+        /// The number of a joining node's disk. Founders have none.
         var number: UInt64 = 0
         /// The newest format of the installed release.
         var release = FormatVersion.newest
@@ -28,11 +28,11 @@ extension SimulatedCluster {
         var log: ReplicatedLog?
         var snapshotStorage: SimulatedSnapshotStorage?
         var started = Instant.zero
-        /// Its disk has gone bad at least once.
+        /// Whether its disk has been corrupted at least once.
         var isDamaged = false
-        /// It refused what it found on its disk.
+        /// Whether it refused to start from its disk.
         var isOut = false
-        /// It is switched off, and nobody starts it.
+        /// Whether it is switched off for good.
         var isGone = false
 
         init(id: NodeID, clock: SimulatedClock, life: NodeLife, incarnation: UInt64) {
@@ -43,7 +43,7 @@ extension SimulatedCluster {
         }
     }
 
-    /// What a machine's node says of itself to the registry.
+    /// Returns the profile that a machine's node reports to the registry.
     func profile(of machine: Machine) -> NodeProfile {
         var profile = NodeProfile(disk: machine.number, formats: FormatRange(through: machine.release))
         if settings.isOperated {
@@ -52,7 +52,7 @@ extension SimulatedCluster {
         return profile
     }
 
-    /// Switches off what is no member any more.
+    /// Switches off the machines that are no longer members.
     func retireRemoved() {
         for node in alive where map.member(node.id) == nil {
             crash(node.id)
@@ -60,7 +60,7 @@ extension SimulatedCluster {
         }
     }
 
-    /// A machine more asks to be taken in until it is, as ``ClusterEntry`` of the node does it.
+    /// Adds a machine, which requests to join until it is admitted, as a real node's `ClusterEntry` does.
     /// - Returns: what was done.
     func joinSome() -> String {
         guard joiners.count < Self.joinersLimit else { return "nothing" }
@@ -76,7 +76,7 @@ extension SimulatedCluster {
         return "join"
     }
 
-    /// Whether somebody still waits to be taken in.
+    /// Whether a machine is still waiting to be admitted.
     var isJoining: Bool { joiners.contains { machines[$0] == nil } }
 
     private func ask(for machine: Machine) {

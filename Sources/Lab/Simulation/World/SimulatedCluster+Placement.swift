@@ -2,10 +2,10 @@ internal import Cluster
 internal import Consensus
 internal import Primitives
 
-/// Moving shards about, and looking whether they came where they should.
+/// Moves shards, and checks that they arrive.
 extension SimulatedCluster {
-    /// Asks the registry for some change of who keeps what.
-    /// - Returns: what was asked for.
+    /// Requests a random change of placement from the registry.
+    /// - Returns: a description of the request.
     func placeSome() -> String {
         guard let node = anyNode() else { return "nothing" }
         let map = map
@@ -17,7 +17,7 @@ extension SimulatedCluster {
         switch world.random({ $0.pick(0...9) }) {
         case 0...3:
             let group = some(map.groups) ?? map.meta
-            // Of two nodes, also to the one that learns.
+            // With two nodes, the target can also be the learner.
             let to = some(members.filter { !map.votes($0, in: group) })
             (kind, command) = (
                 "move", some(map.replicas(of: group)).flatMap { from in to.map { .move(group, from: from, to: $0) } }
@@ -43,15 +43,14 @@ extension SimulatedCluster {
         }
     }
 
-    /// Two nodes learn from each other when somebody asks for it.
+    /// Makes the two nodes learners of each other's shards, which happens only on request.
     func pair() {
         let isPaired = map.groups.allSatisfy { map.replicas(of: $0).count > 1 }
         guard map.members.count == 2, !isPaired, let node = anyNode() else { return }
         ask(node, .rebalance(isDryRun: false, concurrent: 4, limit: 0, sizes: []), "pair")
     }
 
-    /// Whether another node has on its disk all of the logs in which this node alone has a vote, so that damage here loses
-    /// nothing.
+    /// Whether another node stores all the logs in which only this node votes, so that damage here loses nothing.
     func isMirrored(_ id: NodeID) -> Bool {
         let kept = Kept()
         log(of: id)?.report { kept.reports[id] = $0 }
@@ -64,7 +63,7 @@ extension SimulatedCluster {
         }
     }
 
-    /// Of every shard, at times: some are much larger than others.
+    /// Sometimes returns a size for every shard, with some much larger than others.
     private func someSizes() -> [UInt64] {
         guard world.chance(500) else { return [] }
         return (0..<map.shardCount).map { _ in UInt64(1 << 20) << UInt64(world.random { $0.pick(0...10) }) }
@@ -78,7 +77,7 @@ extension SimulatedCluster {
         }
     }
 
-    /// Whether nothing is on its way, or can never arrive.
+    /// Whether every move has finished, or can never finish.
     var isPlaced: Bool {
         let map = map
         let registry = inspect().registry
@@ -87,10 +86,10 @@ extension SimulatedCluster {
                 && map.groups.allSatisfy { map.target(of: $0) == nil }
     }
 
-    /// At the end of a run every operation is over, every node follows the same map, and every group is kept by exactly
-    /// the nodes that the map names; nil when that is so.
+    /// Checks that every operation has finished, every node has the same map, and every group is hosted by exactly the
+    /// nodes that the map names. Returns nil if so.
     ///
-    /// Nodes that refused their disks are away for good, and what waits for them waits.
+    /// Nodes that refused their disks never return, so operations that need them stay pending.
     func misplaced() -> String? {
         guard !hasOutcasts, wipes == 0 else { return nil }
         let map = map
@@ -124,7 +123,7 @@ extension SimulatedCluster {
         return nil
     }
 
-    /// Writes down how the replicas of a group stand.
+    /// Traces the state of a group's replicas.
     private func noteGroup(_ group: ShardID) {
         for node in alive {
             log(of: node.id)?.status { [world] groups in
@@ -138,8 +137,8 @@ extension SimulatedCluster {
         world.run(until: world.now + .milliseconds(1)) { false }
     }
 
-    /// Writes down the shards whose messages do not arrive, and whom each node takes for their leaders: for the log of a run
-    /// that does not end.
+    /// Traces the shards whose messages do not arrive, and each node's view of their leaders, for a run that does not
+    /// end.
     func noteUnsettled() {
         let snapshot = inspect()
         for inspection in snapshot.unsettled {

@@ -23,7 +23,8 @@ extension SimulatedCluster {
         }
     }
 
-    /// Upgrades the first node, rolls it back, upgrades all nodes in turn and raises the floor, in the first half of `time`.
+    /// Upgrades the first node, rolls it back, upgrades all nodes in turn and raises the floor, in the first half of
+    /// `time`.
     func upgrade(within time: TimeSpan) {
         let first = founding.nodes[0]
         let steps: [(NodeID, FormatVersion)] =

@@ -6,7 +6,7 @@ internal import NodeLog
 internal import Primitives
 internal import Routing
 
-/// Several whole nodes on one thread: the code that production runs, in a world that a seed decides.
+/// Several whole nodes on one thread: the production code, in a world that a seed determines.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class SimulatedCluster: @unchecked Sendable {
@@ -25,12 +25,12 @@ final class SimulatedCluster: @unchecked Sendable {
         /// Bytes after which a part of a shard's archive ends.
         var archivePartBytes = 400
         var history = HistorySettings()
-        /// Syncs, in thousandths, that take up to 600 ms.
+        /// The share of syncs that take up to 600 ms, in thousandths.
         var slowSyncs = 0
         /// Largest difference of a clock from virtual time, and its rate in parts per million.
         var clockOffset: Int64 = 0
         var clockDrift: Int64 = 0
-        /// Nodes tell in which zone they stand.
+        /// Whether nodes report their zones.
         var isOperated = false
         var origin = Origin.newest
         var planted: PlantedBug?
@@ -39,24 +39,24 @@ final class SimulatedCluster: @unchecked Sendable {
     let world: SimulatedWorld
     let network: SimulatedNetwork
     let settings: Settings
-    /// The cluster as it begins.
+    /// The initial shard map.
     let founding: ShardMap
     var machines: [NodeID: Machine] = [:]
-    /// Those whose node runs, in the order of ``nodeIDs``.
+    /// The machines whose node runs, in the order of ``nodeIDs``.
     private var active: [Machine] = []
-    /// Those of all lives, to be emptied when the run ends.
+    /// The storages of all node lives, to be emptied when the run ends.
     private var snapshotStorages: [SimulatedSnapshotStorage] = []
-    /// Those that came or are to come while the cluster runs.
+    /// The nodes that have joined or will join during the run.
     var joiners: [NodeID] = []
     let ledger: CommitLedger
     /// Where groups were last seen, and since when.
     private var seenMap: ShardMap?
     private var placedAt: [ShardID: Instant] = [:]
-    /// The last look at everything, and when it was.
+    /// The last inspection of the whole cluster, and its time.
     private var lastLook: (snapshot: ClusterSnapshot, at: Instant)?
-    /// What it found at the leader of each group, by number.
+    /// The state that it found at each group's leader, by group number.
     private var parts: [ClusterSnapshot.Part?]
-    /// When a node last started, crashed or was made to stand still.
+    /// When a node last started, crashed or was paused.
     private var lastLife = Instant.zero
     private(set) var crashes: UInt64 = 0
     private(set) var wipes: UInt64 = 0
@@ -101,7 +101,7 @@ final class SimulatedCluster: @unchecked Sendable {
     /// Whether some node refused its disk and stays away.
     var hasOutcasts: Bool { machines.values.contains { $0.isOut } }
 
-    /// Some node that runs and answers.
+    /// Returns a random node that is running and responsive.
     func anyNode() -> ClusterNode? {
         let now = world.now
         let answers = { (machine: Machine) in machine.life.standsUntil <= now }
@@ -156,7 +156,7 @@ final class SimulatedCluster: @unchecked Sendable {
         onStart(node)
     }
 
-    /// The node's log as it finds it on its disk, and its groups.
+    /// Recovers a node's log and its groups from its disk.
     /// - Returns: nil when the node refuses it, which only damage excuses; an operator would replace the node.
     private func openLog(_ machine: Machine) -> ReplicatedLog? {
         let id = machine.id
@@ -172,7 +172,7 @@ final class SimulatedCluster: @unchecked Sendable {
             if opened.recovered.report.hasDamage { world.note("\(machine.id): \(opened.recovered.report)") }
             var raft = ReplicatedLog.defaultSettings
             raft.trailingEntries = settings.trailingEntries
-            // In proportion to the segments: what one group may have to write at once has to fit.
+            // Scaled to the segment size, because a group's largest single write must fit.
             raft.messageBytes = Self.segmentBytes / 16
             raft.inflightBytes = Self.segmentBytes / 4
             var replicated = ReplicatedLog.Settings(
@@ -205,19 +205,19 @@ final class SimulatedCluster: @unchecked Sendable {
     /// Small, so that a run fills some.
     private static let segmentBytes = 256 << 10
 
-    /// What the logs of all nodes have done with snapshots so far.
+    /// The snapshot counters of all nodes' logs so far.
     private(set) var snapshots = SnapshotCounters()
 
-    /// Adds the figures of a node that ends.
+    /// Adds the counters of a node that stops.
     private func count(_ machine: Machine) {
         machine.log?.snapshotCounters { [self] in snapshots.add($0) }
     }
 
-    /// The process is gone; its disk keeps what was durable, and of the rest what it will, or nothing when it is wiped.
+    /// Kills the process. Its disk retains the synced data and a random part of the rest, or nothing if it is wiped.
     ///
     /// - Parameters:
     ///   - wipe: nothing is left.
-    ///   - decay: what is left is damaged, too.
+    ///   - decay: the remaining data is also corrupted.
     func crash(_ id: NodeID, wipe: Bool = false, decay: Bool = false) {
         guard let machine = machines[id], let running = machine.running else { return }
         world.note(wipe ? "crash and wipe \(id)" : "crash \(id)")
@@ -235,7 +235,7 @@ final class SimulatedCluster: @unchecked Sendable {
         machine.life = NodeLife()
         if wipe {
             wipes += 1
-            // The time of its next start, by a clock that may show anything.
+            // Its next start time comes from a clock that may show anything.
             machine.incarnation = world.random { UInt64($0.pick(2...1 << 52)) }
             machine.disk.wipe()
             machine.format = .oldest
@@ -254,13 +254,13 @@ final class SimulatedCluster: @unchecked Sendable {
         onCrash(id)
     }
 
-    /// The process stands still for a while (SIGSTOP).
+    /// Pauses the process for a while (SIGSTOP).
     func pause(_ id: NodeID, for span: TimeSpan) {
         guard let machine = machines[id], machine.running != nil else { return }
         world.note("pause \(id) for \(span.milliseconds) ms")
         machine.life.stand(until: world.now + span)
         lastLife = world.now
-        // What was due meanwhile is late for the same reason as after a start.
+        // Timers that are due meanwhile may fire late, as after a restart.
         machine.started = world.now + span
         network.noteStanding(id, until: world.now + span)
     }
@@ -287,7 +287,7 @@ final class SimulatedCluster: @unchecked Sendable {
         world.after(pause) { machine.disk.isFull = false }
     }
 
-    /// Asks some node to hand some shard over, to any that keeps it: only who leads it and finds the heir ready does.
+    /// Asks a random node to hand a random shard to a replica. It does so only if it leads and the target is ready.
     func transferSome() {
         guard let node = anyNode(), let log = machines[node.id]?.log else { return }
         let led = (0..<map.shardCount).map { ShardID($0) }.filter { log.leader(of: $0) == node.id }
@@ -298,8 +298,8 @@ final class SimulatedCluster: @unchecked Sendable {
         log.transfer(shard, to: heirs[world.random { Int($0.pick(0...Int64(heirs.count - 1))) }])
     }
 
-    /// Starts the check of promise 4 across queues. A word needs a commit and a link each way, and a lost one is said
-    /// again after two seconds: between shards that had no such time in peace nothing is promised.
+    /// Starts the check of guarantee 4 across queues. A message needs a commit and a link in each direction, and a lost
+    /// one is resent after two seconds. The guarantee holds only between shards that were undisturbed that long.
     ///
     /// - Parameter followed: the keys of entities whose decisions go into the trace.
     func watchOrder(following followed: Set<String>) {
@@ -310,7 +310,7 @@ final class SimulatedCluster: @unchecked Sendable {
             isPrompt: { [self] one, other in
                 guard isQuick else { return false }
                 let map = self.map
-                // Between any two of the nodes that may lead or vote: a change of leaders is trouble, too.
+                // Consider every pair of nodes that may lead or vote, because a change of leader is a disruption too.
                 let nodes = Set(map.replicas(of: map.shard(of: one)) + map.replicas(of: map.shard(of: other)))
                 var trouble = nodes.compactMap { machines[$0]?.started }.max() ?? .zero
                 for entity in [one, other] {
@@ -325,7 +325,7 @@ final class SimulatedCluster: @unchecked Sendable {
             }, following: followed, show: { [world] in world.show($0) })
     }
 
-    /// Writes down the groups that nobody leads: for the log of a run that does not end.
+    /// Traces the groups without a leader, for a run that does not end.
     func noteLeaderless() {
         for id in nodeIDs {
             machines[id]?.log?.status { [world] groups in
@@ -339,7 +339,7 @@ final class SimulatedCluster: @unchecked Sendable {
         world.run(until: world.now + .milliseconds(1)) { false }
     }
 
-    /// The end of the run: everything holds everything else here, and thousands of runs share a process.
+    /// Breaks the reference cycles at the end of a run, since thousands of runs share a process.
     func end() {
         for machine in machines.values {
             if machine.running != nil { count(machine) }
@@ -355,7 +355,7 @@ final class SimulatedCluster: @unchecked Sendable {
         world.end()
     }
 
-    /// Takes note of groups that are somewhere else than before, or on their way.
+    /// Records the groups that have moved or are moving.
     private func look(at map: ShardMap) {
         guard map.epoch != seenMap?.epoch else { return }
         for group in map.groups
@@ -366,12 +366,12 @@ final class SimulatedCluster: @unchecked Sendable {
         seenMap = map
     }
 
-    /// What the nodes hold now. A look at everything is most of the work of a quiet run, so it is spared while nothing
-    /// happens that could change what it finds.
+    /// Returns the nodes' current state. A full inspection is most of the work of a quiet run, so it is skipped while
+    /// nothing could have changed the result.
     func inspect() -> ClusterSnapshot {
         let map = map
         look(at: map)
-        // Members of groups change without a word to the shards.
+        // A group's members change without notifying its shard.
         for machine in active {
             machine.log?.configurations { [ledger] in for led in $0 { ledger.leads(led, on: machine.id) } }
         }
@@ -380,7 +380,7 @@ final class SimulatedCluster: @unchecked Sendable {
         where isStirred || parts[number]?.inspection.unsettled.isEmpty == false {
             let shard = ShardID(UInt32(number))
             let last = parts[number].take()
-            // Only the newest leader speaks for a shard: what another one holds may be of the past.
+            // Only the newest leader's state counts, because another replica's may be stale.
             guard let leader = ledger.leader(of: shard) else { continue }
             let known = last?.leader == leader ? last : nil
             node(leader)?.inspect(shard, since: known?.inspection) { [self] in
@@ -393,8 +393,8 @@ final class SimulatedCluster: @unchecked Sendable {
         return snapshot
     }
 
-    /// When something last happened that may change what shards hold or who speaks for them.
+    /// The time of the last event that may change a shard's state or leader.
     private var stirred: Instant { max(lastLife, ledger.lastEvent, network.lastMessage) }
-    /// What an event sets off inside a node is over by then: with its next tick a shard acknowledges what another one there has sent.
+    /// The time for an event to settle within a node: a shard acknowledges a local shard's messages at its next tick.
     private static let settling = TimeSpan.milliseconds(300)
 }

@@ -1,7 +1,7 @@
 internal import NodeLog
 internal import Primitives
 
-/// A disk in memory that knows what is synced. A power cut keeps, of what is not, each sector or not.
+/// An in-memory disk that tracks what is synced. A power cut keeps or loses each unsynced sector at random.
 ///
 /// Confined to the simulator's thread, like everything in its world.
 final class SimulatedDisk: Disk {
@@ -21,7 +21,7 @@ final class SimulatedDisk: Disk {
         /// By folder, and by name in it.
         var folders: [String: [String: Content]] = [:]
 
-        /// Of all files, in order.
+        /// The paths of all files, in order.
         var paths: [String] {
             folders.flatMap { folder, files in files.keys.map { folder.isEmpty ? $0 : "\(folder)/\($0)" } }.sorted()
         }
@@ -51,11 +51,11 @@ final class SimulatedDisk: Disk {
     private var isLocked = false
     /// No byte more can be allocated.
     var isFull = false
-    /// The next sync fails, and leaves behind what it will.
+    /// The next sync fails, and leaves the unsynced data in an arbitrary state.
     var failsNextSync = false
     /// The next write fails when half of it is done.
     var failsNextWrite = false
-    /// No sync ends before then; whoever waits for one heeds it.
+    /// No sync ends before this time. The code that waits for a sync enforces that.
     var hangsUntil = Instant.zero
 
     func open(_ path: String, creating: Bool) throws(DiskError) -> any DiskFile {
@@ -95,10 +95,10 @@ final class SimulatedDisk: Disk {
 
     // MARK: faults
 
-    /// The process is gone; what it wrote is in the operating system's hands.
+    /// Models a process exit: its writes remain in the operating system's cache.
     func release() { isLocked = false }
 
-    /// It is as good as new, but for what it holds.
+    /// Clears all faults, and leaves the contents unchanged.
     func mend(at now: Instant) {
         (isFull, failsNextSync, failsNextWrite, hangsUntil) = (false, false, false, min(hangsUntil, now))
     }
@@ -128,8 +128,8 @@ final class SimulatedDisk: Disk {
         durableFiles = files
     }
 
-    /// What is on the platters goes bad while nobody looks: a few bits flip, a sector lands in the place of another, or
-    /// a file loses its end, or has zeros there.
+    /// Corrupts the stored data silently: a few bits flip, a sector overwrites another, or a file's end is lost or
+    /// zeroed.
     /// - Returns: what was done, for the trace.
     func decay(_ random: inout SeededRandom) -> String {
         let names = files.paths.filter { (files[$0]?.bytes.count ?? 0) > 0 }

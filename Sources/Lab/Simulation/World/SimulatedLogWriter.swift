@@ -10,18 +10,18 @@ final class SimulatedLogWriter: LogWriter, @unchecked Sendable {
     private let life: NodeLife
     private let log: WriteAheadLog
     private let disk: SimulatedDisk
-    /// Longest time of one sync; zero answers at once.
+    /// The longest time of one sync; zero completes at once.
     private let longest: TimeSpan
-    /// A sync that takes much longer now and then, in thousandths.
+    /// The share of syncs that take much longer, in thousandths.
     private let slowPerThousand: Int
     private let die: (LogError) -> Void
     private var queue: [(items: [LogItem], round: UInt64?, done: @Sendable (WriteOutcome) -> Void)] = []
-    /// What else needs the log, between two batches.
+    /// Other work that needs the log, run between two batches.
     private var visits: [() -> Void] = []
     private var isSyncing = false
     private var refusedRound: UInt64 = 0
 
-    /// - Parameter die: the process ends, since nobody knows what the disk holds.
+    /// - Parameter die: ends the process, since the disk's state is unknown.
     init(
         world: SimulatedWorld, life: NodeLife, log: WriteAheadLog, disk: SimulatedDisk, longest: TimeSpan,
         slowPerThousand: Int, die: @escaping (LogError) -> Void

@@ -1,8 +1,8 @@
 internal import Cluster
 internal import Primitives
 
-/// Links between simulated nodes. Order holds inside a link; links delay independently of each other; a cut loses a
-/// tail of what is under way in each direction, and both ends learn of it. Of a blocked path nobody learns but by its silence.
+/// The links between simulated nodes. Each link is ordered, and has its own delays. A cut loses a tail of the frames in
+/// flight in each direction, and both ends are notified. A blocked path is noticed only by its silence.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class SimulatedNetwork: @unchecked Sendable {
@@ -33,7 +33,7 @@ final class SimulatedNetwork: @unchecked Sendable {
         let linkClass: LinkClass
         var generation: UInt64 = 0
         var isUp = false
-        /// When it last lost or held up something.
+        /// When it last lost or delayed a frame.
         var trouble = Instant.zero
 
         init(_ linkClass: LinkClass) { self.linkClass = linkClass }
@@ -46,7 +46,7 @@ final class SimulatedNetwork: @unchecked Sendable {
         var node: ClusterNode?
         var life: NodeLife?
 
-        /// Until when the node stands still; nothing reaches it before.
+        /// The node is paused until this time, and receives nothing before it.
         var standsUntil: Instant { life?.standsUntil ?? .zero }
     }
 
@@ -85,13 +85,14 @@ final class SimulatedNetwork: @unchecked Sendable {
         var spike: ClosedRange<Int64> = 20_000...400_000
         var spikePerThousand = 0
         var softLossPerThousand = 0
-        /// Frames that come once more, behind later ones. TLS lets none, but their protocols claim to bear it.
+        /// The share of frames that are delivered again after later ones. TLS prevents that, but their protocols claim
+        /// to tolerate it.
         var replayPerThousand = 0
-        /// Nothing of the membership gets through until then, and all else does.
+        /// Membership frames are lost until this time, while all other frames arrive.
         var gossipLostUntil = Instant.zero
     }
 
-    /// After so much silence nodes give their links up (`TLSTransport.Configuration.deadPeerTimeout`).
+    /// Nodes close their links after this much silence (`TLSTransport.Configuration.deadPeerTimeout`).
     private static let silence = TimeSpan.seconds(5)
     private static let replayed: [FrameType] = [.raft, .soft, .stream, .streamMark, .gossip]
 
@@ -104,9 +105,9 @@ final class SimulatedNetwork: @unchecked Sendable {
     private(set) var frames: UInt64 = 0
     private(set) var cuts: UInt64 = 0
     private(set) var replays: UInt64 = 0
-    /// Until when some path of each node is blocked, or was last.
+    /// For each node, the end of the latest block on any of its paths.
     private(set) var blockedUntil: [NodeID: Instant] = [:]
-    /// When something last arrived, or a link came or went, that concerns more than logs and membership.
+    /// The time of the last delivery or link change that concerns more than logs and membership.
     private(set) var lastMessage = Instant.zero
     /// Called before each delivery, for faults at message boundaries.
     var beforeDelivery: (Frame, NodeID) -> Void = { _, _ in }
@@ -145,12 +146,12 @@ final class SimulatedNetwork: @unchecked Sendable {
         for name in links.keys.sorted() where name.low == id || name.high == id { cut(name, reconnect: false) }
     }
 
-    /// A node stands still: all its links are troubled until it goes on.
+    /// Marks all links of a paused node as disrupted until it resumes.
     func noteStanding(_ id: NodeID, until end: Instant) {
         for (name, link) in links where name.low == id || name.high == id { link.noteTrouble(until: end) }
     }
 
-    /// Lets go of the nodes.
+    /// Releases the references to the nodes.
     func end() {
         for port in ports.values { (port.inlet.node, port.inlet.life) = (nil, nil) }
         beforeDelivery = { _, _ in }
@@ -163,7 +164,7 @@ final class SimulatedNetwork: @unchecked Sendable {
             let lanes = name.paths.compactMap { lane($0, name.linkClass) }
             let goesOn = max(lower.standsUntil, higher.standsUntil, lanes.map(\.blocked).max() ?? .zero)
             guard goesOn <= world.now else { return world.at(goesOn) { [self] in connect(name) } }
-            // A node refuses whom it does not know for a member, and is asked again.
+            // A node refuses a peer that it does not know as a member, and the peer retries.
             guard low.map.member(high.id) != nil, high.map.member(low.id) != nil else {
                 return world.after(world.span(20_000...500_000)) { [self] in connect(name) }
             }
@@ -207,7 +208,7 @@ final class SimulatedNetwork: @unchecked Sendable {
         return true
     }
 
-    /// Packets vanish on a path. As over TCP, what was sent arrives afterwards, unless the links were given up meanwhile.
+    /// Drops the packets on a path. As with TCP, the data arrives later, unless the links were closed meanwhile.
     func block(_ path: Path, _ classes: [LinkClass], until end: Instant) {
         for id in [path.from, path.to] { blockedUntil[id] = max(end, blockedUntil[id] ?? .zero) }
         for linkClass in classes {
@@ -242,7 +243,7 @@ final class SimulatedNetwork: @unchecked Sendable {
         node.received([decoded], from: lane.path.from, on: link.linkClass)
     }
 
-    /// Cuts a link; what is under way on it is lost.
+    /// Cuts a link, and loses the frames in flight on it.
     func cut(_ name: LinkName, reconnect: Bool, after pause: TimeSpan = .zero) {
         guard let link = links[name], link.isUp else { return }
         link.isUp = false
@@ -254,15 +255,15 @@ final class SimulatedNetwork: @unchecked Sendable {
         if reconnect { world.after(pause) { [self] in connect(name) } }
     }
 
-    /// A node hears that a link is gone; one that stands still, when it goes on.
+    /// Notifies a node that a link is down. A paused node is notified when it resumes.
     private func tellDown(_ id: NodeID, _ peer: NodeID, _ linkClass: LinkClass) {
         guard let inlet = ports[id]?.inlet, let node = inlet.node, let life = inlet.life else { return }
         guard life.standsUntil > world.now else { return node.linkDown(peer, linkClass, reason: "cut") }
         world.at(life.standsUntil) { if life.isAlive { node.linkDown(peer, linkClass, reason: "cut") } }
     }
 
-    /// When calls between two nodes, or the control words that keep leaders in place, last met a loss, a delay or a
-    /// cut; far in the future while there is no link.
+    /// Returns when calls or the leaders' control messages between two nodes were last lost, delayed or cut off. The
+    /// result is far in the future while there is no link.
     func lastTrouble(between one: NodeID, and other: NodeID) -> Instant {
         if one == other { return .zero }
         return [LinkClass.calls, .control].map { linkClass in

@@ -2,10 +2,10 @@ internal import Cluster
 internal import NodeLog
 internal import Primitives
 
-/// An operator at work beside everything else: asks the registry what there is, hands out tokens and takes them back, says who
-/// should lead, raises the version floor, takes emptied machines away, and has disks hold nothing but the present.
+/// An operator who works alongside the other clients. It queries the registry, creates and revokes join tokens, sets
+/// preferred leaders, raises the version floor, removes drained machines, and purges old data from disks.
 ///
-/// It has dice of its own: a cluster without it is drawn as if there were none.
+/// It has its own random generator, so that it does not change the other draws of a run.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class SimulatedOperator: @unchecked Sendable {
@@ -15,7 +15,7 @@ final class SimulatedOperator: @unchecked Sendable {
     private var requests = 0
     /// The acknowledged requests that must be in the audit.
     private var audited: Set<String> = []
-    /// The newest order to remove what is old.
+    /// The number of the latest purge request.
     private var purge: UInt64 = 1
     private var world: SimulatedWorld { cluster.world }
 
@@ -66,7 +66,7 @@ final class SimulatedOperator: @unchecked Sendable {
         }
     }
 
-    /// Of several such orders only the newest is carried out, as long as it takes.
+    /// Of several purge requests only the newest is carried out, however long it takes.
     private func purge(_ node: ClusterNode) {
         if dice.chance(200) { purge += 1 }
         let number = purge
@@ -92,7 +92,7 @@ final class SimulatedOperator: @unchecked Sendable {
         }
     }
 
-    /// For nobody: what joins has tokens of its own.
+    /// Makes a token that is never used. Joining machines have their own.
     private func token() -> JoinToken {
         tokens += 1
         let digest = (0..<JoinToken.digestSize).map { _ in UInt8(dice.pick(0...255)) }

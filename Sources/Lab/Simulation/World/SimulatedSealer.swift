@@ -1,6 +1,7 @@
 internal import Primitives
 
-/// Keeps nothing secret, but opens only with the key that sealed: a key that was lost, or made twice, shows.
+/// Does not encrypt, but opens data only with the key that sealed it, which exposes a key that was lost or created
+/// twice.
 struct SimulatedSealer: Sealer {
     let world: SimulatedWorld
 

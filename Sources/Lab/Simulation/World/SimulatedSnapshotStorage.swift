@@ -2,7 +2,7 @@ internal import Cluster
 internal import NodeLog
 internal import Primitives
 
-/// The snapshots of a node in virtual time, on the simulated disk that its log has, too.
+/// A node's snapshots in virtual time, on the same simulated disk as its log.
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``SimulatedWorld``, which checks its thread at each use.
 final class SimulatedSnapshotStorage: SnapshotStorage, @unchecked Sendable {
@@ -26,7 +26,7 @@ final class SimulatedSnapshotStorage: SnapshotStorage, @unchecked Sendable {
         if works.count == 1 { next() }
     }
 
-    /// Lets go of what waits: it holds shards, which hold this shelf.
+    /// Drops the pending work, which forms a reference cycle with the shards.
     func end() { works = [] }
 
     private func next() {

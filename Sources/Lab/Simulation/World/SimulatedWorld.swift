@@ -6,8 +6,8 @@ internal import Primitives
 
 /// Virtual time, one source of randomness, one queue of events, one trace.
 ///
-/// Proof for `@unchecked Sendable`: a world is made, run and dropped on one thread, and every entrance checks that it
-/// is called on that thread.
+/// Proof for `@unchecked Sendable`: a world is made, run and dropped on one thread, and every entry point checks that
+/// it is called on that thread.
 final class SimulatedWorld: @unchecked Sendable {
     private let thread = pthread_self()
     private var queue = EventQueue()
@@ -44,7 +44,8 @@ final class SimulatedWorld: @unchecked Sendable {
         all.map { one in (random { $0.next() }, one) }.sorted { $0.0 < $1.0 }.map(\.1)
     }
 
-    /// - Parameter life: of the node that does it: not after its end, and if it stands still, when it goes on.
+    /// - Parameter life: the node that runs the work. The work is dropped if the node has crashed, and delayed while it
+    ///   is paused.
     func after(_ delay: TimeSpan, in life: NodeLife? = nil, _ run: @escaping () -> Void) {
         checked { queue.schedule(at: time + max(.zero, delay), EventQueue.Work(life: life, run: run)) }
     }
@@ -65,7 +66,7 @@ final class SimulatedWorld: @unchecked Sendable {
         }
     }
 
-    /// Adds a line of one who follows an entity: what happens, and so the hash, is the same without it.
+    /// Adds a trace line for a followed entity. It affects neither the run nor the hash.
     func show(_ line: String) { checked { keepLine(line) } }
 
     private func keepLine(_ line: String) {
@@ -94,7 +95,7 @@ final class SimulatedWorld: @unchecked Sendable {
         }
     }
 
-    /// Nothing happens any more; what waited to happen is let go, and with it everything that it holds.
+    /// Drops all pending events, and with them everything that they reference.
     func end() { checked { queue.removeAll() } }
 
     private func checked<Result>(_ body: () -> Result) -> Result {

@@ -2,7 +2,7 @@ import ArgumentParser
 import Foundation
 import Glibc
 
-/// `tandem-lab chaos`: faults on five real nodes. Becomes `chaos/nemesis`, which does all of it.
+/// `tandem-lab chaos`: faults on five real nodes. It executes `chaos/nemesis`, which does all the work.
 struct Chaos: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "chaos",
@@ -40,14 +40,14 @@ struct Chaos: ParsableCommand {
         let words = [Self.program] + arguments()
         let pointers: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) } + [nil]
         execv(Self.program, pointers)
-        // Only a failure comes back.
+        // The call returns only if it fails.
         let reason = String(cString: strerror(errno))
         for pointer in pointers { free(pointer) }
         Output.error("\(Self.program) could not be started: \(reason)")
         throw ExitCode(2)
     }
 
-    /// What the program is told.
+    /// Returns the program's arguments.
     private func arguments() -> [String] {
         if list { return ["--list"] }
         var words = scenario.map { [$0] } ?? []
@@ -58,7 +58,7 @@ struct Chaos: ParsableCommand {
         return words
     }
 
-    /// The folder of this program; `tandem-node` and `tandemctl` of the same build stand there.
+    /// The folder of this program; `tandem-node` and `tandemctl` of the same build are there.
     private static var folder: String? {
         let path = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
         return path.map { URL(filePath: $0).deletingLastPathComponent().path(percentEncoded: false) }

@@ -34,7 +34,7 @@ enum APIShapes {
         var state: String
     }
 
-    /// State and segments stand at the top, or in the one interaction.
+    /// State and segments are at the top level, or in the one interaction.
     struct Conversation: Decodable {
         struct Interaction: Decodable {
             var state: String?

@@ -1,7 +1,7 @@
 import APIClient
 import History
 
-/// What the demo must know of the centre's configuration; read from the cluster at the start.
+/// The parts of the configuration that the demo needs, read from the cluster at the start.
 struct CentreFacts: Sendable {
     /// The cluster has no such queue or agent.
     struct Missing: Error, CustomStringConvertible {

@@ -4,7 +4,7 @@ import History
 import NIOCore
 import NIOPosix
 
-/// `tandem-lab demo`: plays the sample centre against a running cluster.
+/// `tandem-lab demo`: runs the sample centre against a running cluster.
 struct Demo: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "demo",

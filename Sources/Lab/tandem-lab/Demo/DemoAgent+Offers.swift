@@ -35,12 +35,12 @@ extension DemoAgent {
         try await Task.sleep(for: .milliseconds(random.pick(DemoBehaviour.answerMilliseconds)))
     }
 
-    /// Lets the alert time out, sees that the cluster holds it against the agent, and comes back.
+    /// Lets the alert time out, checks that the cluster marks the agent as not responding, and goes back on queue.
     private func miss(_ name: String) async throws {
         let before = recoveries
         let deadline = run.clock.now + DemoLimits.unanswered.microseconds
         while over[name] == nil, run.clock.now < deadline { try await Task.sleep(for: .milliseconds(100)) }
-        // Withdrawn: the customer gave up first, which spares the agent.
+        // Withdrawn: the customer abandoned first, so the agent is not marked.
         if let outcome = over[name], outcome != .unanswered { return }
         while recoveries == before, run.clock.now < deadline {
             if await routingStatus() == "notResponding" { return await comeBack() }
@@ -70,7 +70,7 @@ extension DemoAgent {
                 return false
             }
         } catch let error as RecordingClient.GaveUp {
-            // Not known: the conversation knows with whom it is.
+            // The outcome is unknown, but the conversation knows its agent.
             guard let conversation = try await client.read(offer.conversation),
                 conversation.allSegments.contains(where: { $0.agent == id && $0.state == "connected" })
             else { throw error }
@@ -84,7 +84,8 @@ extension DemoAgent {
         try await run.clock.sleep(until: began + (try await handleMicroseconds(offer.conversation)))
         while true {
             do {
-                // Refused where the customer's hanging up came first: it is over, and wrap-up is due all the same.
+                // This is refused if the customer hung up first. The conversation is over then, and wrap-up is still
+                // due.
                 let path = Path.conversation(offer.conversation, "end")
                 _ = try await client.send(draft(.end, nil, offer), "POST", path)
                 break
@@ -95,7 +96,8 @@ extension DemoAgent {
         if let seconds = facts.afterContactSeconds(offer.queue) { try await wrapUp(offer, within: seconds) }
     }
 
-    /// How long the work takes in this run. The customer may not know the conversation's name yet when it rings.
+    /// Returns the handle time in this run. When the offer rings, the customer may not have received the conversation's
+    /// id yet.
     private func handleMicroseconds(_ conversation: String) async throws -> Int64 {
         let deadline = run.clock.now + DemoLimits.retrying.microseconds
         while run.clock.now < deadline {

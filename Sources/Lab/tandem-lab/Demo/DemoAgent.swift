@@ -10,14 +10,14 @@ actor DemoAgent {
     let facts: CentreFacts
     let board: DemoBoard
     var random: SeededRandom
-    /// Offers that rang here, so that a ring that is repeated is answered once.
+    /// The offers that have rung, so that a repeated alert is answered only once.
     private var rung: Set<String> = []
     private(set) var over: [String: HistoryRecord.OfferOutcome] = [:]
     /// How often it came back after a missed alert.
     private(set) var recoveries = 0
     private var isComingBack = false
     private var isLeaving = false
-    /// The event stream was away, and nobody has looked since; somebody looks.
+    /// Whether the stream was disconnected since the last read of the offers, and whether such a read is in progress.
     private var hasMissed = false, isLookingBack = false
 
     init(_ id: String, client: RecordingClient, run: DemoContext, facts: CentreFacts, board: DemoBoard, seed: UInt64) {
@@ -54,13 +54,13 @@ actor DemoAgent {
                 var record = HistoryRecord(.stream, process: client.process, invoked: run.clock.now)
                 let (address, events) = client.events(
                     Path.events(id), lastEventID: lastEventID, afterFailure: failed)
-                // Rings are not kept for a stream that was away.
+                // Alerts are not stored for a disconnected stream.
                 if !isFirst { group.addTask { await self.catchUp() } }
                 isFirst = false
                 do {
                     for try await event in events {
                         lastEventID = event.id ?? lastEventID
-                        // Events are missing: the present state says what rings.
+                        // Events are missing, so read the offers that ring now.
                         if event.event == "reset" { group.addTask { await self.catchUp() } }
                         guard let offer = await take(event) else { continue }
                         group.addTask { await self.answer(offer) }
@@ -96,15 +96,15 @@ actor DemoAgent {
         }
     }
 
-    /// Looks for offers that rang while the event stream was away. One look at a time: a node that is away loses the stream again
-    /// and again, and each look is tried for long.
+    /// Reads the offers that rang while the event stream was disconnected. Only one read runs at a time: with a node
+    /// down the stream fails repeatedly, and each read retries for a long time.
     private func catchUp() async {
         hasMissed = true
         if isLookingBack { return }
         isLookingBack = true
         await withDiscardingTaskGroup { group in
             while hasMissed {
-                // The new stream is being opened at the same time: whatever rings after this pause comes by it.
+                // The new stream is being opened concurrently, and delivers any offer that rings after this pause.
                 try? await Task.sleep(for: DemoLimits.reopen)
                 hasMissed = false
                 for offer in await readOffers() {
@@ -112,12 +112,12 @@ actor DemoAgent {
                     group.addTask { await self.answer(offer) }
                 }
             }
-            // The answers may take longer than the next loss.
+            // Answering can outlast the next disconnection.
             isLookingBack = false
         }
     }
 
-    /// Those that ring now.
+    /// Returns the offers that ring now.
     private func readOffers() async -> [APIShapes.Offer] {
         var draft = HistoryRecord(.readOffers)
         draft.agent = id
@@ -149,7 +149,7 @@ actor DemoAgent {
 
     // MARK: - Presence
 
-    /// Goes on queue, then looks now and then whether the cluster took it off.
+    /// Goes on queue, then checks now and then whether the cluster has taken the agent off queue.
     private func watchOwnState() async {
         do {
             while try await !setPresence("available", onQueue: true) { try await Task.sleep(for: DemoLimits.reopen) }
@@ -164,8 +164,8 @@ actor DemoAgent {
                 }
             }
         } catch {
-            // Cancelled at the end of the run, or the cluster was away for longer than a call is tried again: a run
-            // that lacks this agent shows it in its figures, and the final check decides.
+            // Cancelled at the end of the run, or the cluster was down for longer than calls are retried. The missing
+            // agent shows in the run's statistics, and the final check decides.
         }
     }
 

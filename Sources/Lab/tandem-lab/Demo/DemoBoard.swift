@@ -1,6 +1,6 @@
 import History
 
-/// What all simulated customers and agents of a run know together; the source of progress line and summary.
+/// The state that all simulated customers and agents of a run share. The progress line and the summary come from it.
 actor DemoBoard {
     struct Interaction: Sendable {
         var arrival: Arrival
@@ -23,7 +23,7 @@ actor DemoBoard {
         var tooLate = 0
         var abandonsAsked = 0
         var wrapUps = 0
-        /// Customers whose request never had a final answer, or a refusal.
+        /// Customers whose request was refused or never got a final response.
         var notTaken = 0
         var lastRefusal: String?
     }
@@ -67,6 +67,6 @@ actor DemoBoard {
         interactions.filter { !$0.value.isOver }.keys.sorted()
     }
 
-    /// What the customer of a conversation brought; `nil` while its creation is not acknowledged.
+    /// Returns a conversation's arrival; `nil` until its creation is acknowledged.
     func arrival(of id: String) -> Arrival? { interactions[id]?.arrival }
 }

@@ -2,7 +2,7 @@ import NIOCore
 
 /// What every recording client of one run shares.
 struct DemoContext: Sendable {
-    /// Begins every key of the run, so that two runs against one cluster never share a key.
+    /// The prefix of every key of the run, so that two runs against one cluster never share a key.
     let name: String
     let clock: LabClock
     let recorder: HistoryRecorder

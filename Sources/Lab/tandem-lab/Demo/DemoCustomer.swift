@@ -1,7 +1,7 @@
 import APIClient
 import History
 
-/// One simulated customer: asks, waits, and gives up where nobody answers in time.
+/// One simulated customer, who requests an agent, waits, and abandons if none answers in time.
 struct DemoCustomer: Sendable {
     /// How often a waiting customer notices that it has been answered, in microseconds.
     private static let noticeMicroseconds: Int64 = 500_000
@@ -23,7 +23,7 @@ struct DemoCustomer: Sendable {
             }
             try await giveUp(id)
         } catch {
-            // A customer that cannot reach the centre goes on waiting: the final check reads every conversation.
+            // A customer that cannot reach the centre keeps waiting: the final check reads every conversation.
         }
     }
 

@@ -1,6 +1,6 @@
 import History
 
-/// What a run plays: the options of the command, checked.
+/// The validated options of a run.
 struct DemoPlan: Sendable {
     var arrivals: [Arrival]
     var factor: Double

@@ -3,9 +3,9 @@ import History
 import NIOCore
 import Primitives
 
-/// Plays one morning: agents sign in, customers come, everything is drained and read once more.
+/// Runs one morning: agents sign in, customers arrive, and all conversations end and are read once more.
 struct DemoRun {
-    /// The run could not be played to its end.
+    /// The run could not be completed.
     struct Failure: Error, CustomStringConvertible {
         var description: String
     }

@@ -1,7 +1,7 @@
 import Foundation
 import History
 
-/// The figures of a run, as its clients saw them.
+/// The statistics of a run, as its clients saw them.
 struct DemoSummary {
     /// An abandon sooner than this, before division, does not count against the service level.
     private static let shortAbandonSeconds = 5.0
@@ -15,10 +15,10 @@ struct DemoSummary {
     let wallSeconds: Double
     let servers: [String]
 
-    /// Whether every customer's request was taken.
+    /// Whether every customer's request was accepted.
     var isComplete: Bool { counters.notTaken == 0 && interactions.count == asked }
 
-    /// Prints the figures; `report` is that of the recorded history.
+    /// Prints the statistics; `report` is that of the recorded history.
     func show(_ report: HistoryReport) {
         let violations = report.violations
         let all = Array(interactions.values)

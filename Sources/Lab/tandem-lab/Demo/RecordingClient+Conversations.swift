@@ -3,7 +3,7 @@ import History
 
 extension RecordingClient {
     /// Reads a conversation; the record keeps its state, end reason and owner.
-    /// - Returns: `nil` if the cluster answered that it has none such, or shows it to nobody.
+    /// - Returns: `nil` if the cluster responded that the conversation does not exist or is not visible.
     func read(_ id: String) async throws -> APIShapes.Conversation? {
         var draft = HistoryRecord(.read)
         draft.conversation = id

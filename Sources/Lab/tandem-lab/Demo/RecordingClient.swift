@@ -7,10 +7,10 @@ import Synchronization
 
 /// A client of the cluster that records each try of each call.
 ///
-/// Keeps to one server while that answers and goes on to the next when it does not. A call whose outcome is not known,
-/// or that was not executed for want of a quorum, is tried again with the same key.
+/// Uses one server while it responds, and otherwise moves to the next. A call whose outcome is unknown, or that was not
+/// executed for lack of a quorum, is retried with the same key.
 final class RecordingClient: Sendable {
-    /// There was no final answer within ``DemoLimits/retrying``.
+    /// There was no final response within ``DemoLimits/retrying``.
     struct GaveUp: Error, CustomStringConvertible {
         var description: String
     }
@@ -44,11 +44,11 @@ final class RecordingClient: Sendable {
         state = Mutex(State(server: home % run.servers.count, random: random))
     }
 
-    /// Sends a call until there is a final answer, and records each try.
+    /// Sends a call until there is a final response, and records each try.
     /// - Parameters:
     ///   - draft: operation and names; times, outcome and address are filled in here.
-    ///   - learn: adds to the record what an acknowledged answer says.
-    /// - Returns: the answer, whatever its status, but for 429, 503 and 5xx, which are tried again.
+    ///   - learn: adds the content of a successful response to the record.
+    /// - Returns: the response, whatever its status, except that 429 and 5xx are retried.
     /// - Throws: ``GaveUp``, or `CancellationError`; the call may then have had its effect.
     func send(
         _ draft: HistoryRecord, _ method: String, _ path: String, body: [UInt8]? = nil,

@@ -3,7 +3,7 @@ import Foundation
 import JSONDocuments
 import Scenarios
 
-/// `tandem-lab replay`: plays a scenario file through the routing engine.
+/// `tandem-lab replay`: replays a scenario file through the routing engine.
 struct ReplayCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Simulation
 
-/// Does something at every message boundary, in all pairs.
+/// Injects actions at every pair of message boundaries.
 struct Boundaries: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Accepts, declines, abandons and crashes at every pair of message boundaries.",

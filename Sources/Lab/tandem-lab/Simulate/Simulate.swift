@@ -3,7 +3,7 @@ import Glibc
 import Primitives
 import Simulation
 
-/// Runs whole clusters on one thread from seeds, with faults, and checks the promises while they run.
+/// Runs whole clusters on one thread from seeds, with faults, and checks the guarantees while they run.
 struct Simulate: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Simulates whole clusters from seeds, with faults, and checks the promises while they run.",
@@ -54,7 +54,7 @@ struct Simulate: ParsableCommand {
             if !json, total.seeds % 50 == 0 {
                 print("\(total.seeds) of \(runs.count) seeds, \(total.violations) violations")
             }
-            // Whoever reads it from a file sees it now, too.
+            // Flush, so that redirected output appears at once too.
             fflush(nil)
         }
         if !json { print("wall time \(began.duration(to: .now).components.seconds) s") }
@@ -75,7 +75,7 @@ struct Simulate: ParsableCommand {
     private func explain(_ found: SimulationRun.Report, _ settings: SimulationRun.Settings) {
         print("seed \(found.seed): \(found.violation ?? "")")
         fflush(nil)
-        // Whoever follows somebody has seen the short run, or wants this one.
+        // Do not shrink when following an entity: the user has seen the shrunk run already, or wants this one.
         let smaller = follow == nil ? Shrinking(found, settings: settings) : nil
         let report = smaller?.report ?? found
         for line in report.trace.suffix(follow == nil ? 60 : .max) { print("    \(line)") }

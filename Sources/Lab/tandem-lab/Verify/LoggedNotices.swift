@@ -4,11 +4,11 @@ import JSONDocuments
 import NodeLog
 import Primitives
 
-/// What the entities of a stopped node told, as JSON lines: one for each shard, then one for each of its notices.
+/// The published events of a stopped node as JSON lines: one line for each shard, then one for each of its events.
 struct LoggedNotices {
     private(set) var text: [UInt8] = []
 
-    /// - Throws: where a snapshot stands for entries that are not in the log any more.
+    /// - Throws: if a snapshot has replaced entries of the log.
     init(_ node: StoppedNode) throws {
         for group in node.log.groups {
             guard group.snapshot == nil else { throw Incomplete(shard: group.group) }

@@ -3,10 +3,10 @@ import NodeLog
 import Primitives
 import Routing
 
-/// The receipts in the log of a stopped node, each recomputed from what stands before it.
+/// The receipts in the log of a stopped node, each recomputed from the records before it.
 struct LoggedReceipts {
     private(set) var queues: [QueueID: ReceiptAudit] = [:]
-    /// Whether something is missing of what the log held.
+    /// Whether part of the log is missing.
     let isDamaged: Bool
 
     var count: Int { queues.values.reduce(0) { $0 + $1.count } }

@@ -1,6 +1,6 @@
 import Foundation
 
-/// What a command says besides its result.
+/// A command's diagnostic output.
 enum Output {
     /// Writes a line to standard error.
     static func error(_ text: String) {

@@ -5,7 +5,7 @@ import NodeLog
 /// The log of a node that does not run, as its recovery would read it.
 struct StoppedNode {
     private static let lockFile = "lock"
-    /// Of an entry that holds a record of a shard.
+    /// The kind of an entry that holds a shard's record.
     private static let record: UInt8 = 0
 
     let log: RecoveredLog
@@ -23,6 +23,6 @@ struct StoppedNode {
         log = try inspector.verify()
     }
 
-    /// The entries that hold what a shard decided.
+    /// Returns the entries that hold a shard's decisions.
     static func records(of group: RecoveredGroup) -> [StoredEntry] { group.entries.filter { $0.kind == record } }
 }

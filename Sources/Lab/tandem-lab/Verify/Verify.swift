@@ -92,7 +92,7 @@ struct Verify: AsyncParsableCommand {
         if !flaws.isEmpty || found.isDamaged { throw ExitCode(1) }
     }
 
-    /// Undecided conversations that are named.
+    /// The most undecided conversations that are listed.
     private static let namesShown = 5
 
     private static func line(_ check: HistoryReport.Check) -> String {
