@@ -38,17 +38,17 @@ extension CentreState {
 
     private func changes(since: UInt64) -> CentreReply {
         guard since < version else { return .changes([], upTo: version, origin: origin) }
-        var answer: [CentreChange] = []
+        var page: [CentreChange] = []
         var size = 0
         for change in changes(after: since) {
             size += change.encoded.count
             // Changes of one version stay together: the version is where the follower goes on.
-            if size > Self.answerLimit, let last = answer.last, last.version < change.version {
-                return .changes(answer, upTo: last.version, origin: origin)
+            if size > Self.replyLimit, let last = page.last, last.version < change.version {
+                return .changes(page, upTo: last.version, origin: origin)
             }
-            answer.append(change)
+            page.append(change)
         }
-        return .changes(answer, upTo: version, origin: origin)
+        return .changes(page, upTo: version, origin: origin)
     }
 
     func currentVersion(of what: CentreChange.What) -> UInt64? {
@@ -102,7 +102,7 @@ extension CentreState {
             return agents.filter { $0.value.document.skills.contains { $0.skill == id } }.map(\.key).sorted()
                 .prefix(20).map { .init("", "agent \($0) holds this skill") } + lines(askingFor: id)
                 + treatments("the treatment % asks for it") { $0.skills.contains { $0.skill == id } }
-        case .queue(let id, let document): return document.map { missing(in: $0, id) } ?? whoNames(id)
+        case .queue(let id, let document): return document.map { missing(in: $0, id) } ?? references(to: id)
         case .agent(let id, nil): return treatments("the treatment % sends customers to it") { $0.agent == id }
         case .agent(let id, let document?):
             return agents(sharing: document.subject, with: id)
@@ -168,8 +168,8 @@ extension CentreState {
         }
         if case .queue(let name) = settings.overflow?.action {
             missing += queue(name, "/overflow/queue")
-            if let way = wayBack(to: id, from: name) {
-                missing.append(.init("/overflow/queue", "leads back here: \(way.joined(separator: ", then "))"))
+            if let path = overflowCycle(to: id, from: name) {
+                missing.append(.init("/overflow/queue", "leads back here: \(path.joined(separator: ", then "))"))
             }
         }
         if settings.routing.method.groups.count > QueueSettings.groupLimit {
@@ -191,15 +191,15 @@ extension CentreState {
     }
 
     /// The queues through which work that flows out into `first` would come back; nil where it comes to rest.
-    private func wayBack(to id: QueueID, from first: QueueID) -> [String]? {
-        var way = [first]
-        while let last = way.last, last != id {
-            guard case .queue(let next) = queues[last]?.document.overflow?.action, !way.contains(next) else {
+    private func overflowCycle(to id: QueueID, from first: QueueID) -> [String]? {
+        var path = [first]
+        while let last = path.last, last != id {
+            guard case .queue(let next) = queues[last]?.document.overflow?.action, !path.contains(next) else {
                 return nil
             }
-            way.append(next)
+            path.append(next)
         }
-        return way.map(\.key)
+        return path.map(\.key)
     }
 
     /// Queues that could not be told what they are: with their members and groups they would fill more than one step of the log.
@@ -227,7 +227,7 @@ extension CentreState {
     }
 
     /// What keeps a queue from being removed.
-    private func whoNames(_ id: QueueID) -> [CentreReply.Reference] {
+    private func references(to id: QueueID) -> [CentreReply.Reference] {
         let others = queues.filter { $0.key != id }.sorted { $0.key < $1.key }
         return lines(leadingTo: id) + treatments("the treatment % is for it") { $0.queues.contains(id) }
             + others.compactMap { other, versioned -> CentreReply.Reference? in

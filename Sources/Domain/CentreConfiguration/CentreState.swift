@@ -18,7 +18,7 @@ public struct CentreState: Entity, Equatable {
     public static let key = "centre"
     public static let id = EntityID(.centre, key)
     /// Bytes of changes in one answer, well below a frame; the follower asks on.
-    public static let answerLimit = 1 << 20
+    public static let replyLimit = 1 << 20
     /// Bytes of what one queue is told, below what one step of a log takes.
     static let settingsLimit = 704 << 10
     /// Groups that the document of an agent names.

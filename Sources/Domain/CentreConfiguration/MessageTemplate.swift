@@ -68,15 +68,15 @@ public struct MessageTemplate: Sendable, Equatable, WireValue {
     }
 
     func text(for profile: CustomerProfile?, in queue: QueueID) -> String {
-        var room = Self.longestValues
+        var remaining = Self.longestValues
         // It was read before it was kept.
         return ((try? parts()) ?? []).reduce(into: "") { text, part in
             switch part {
             case .text(let own): text += own
             case .field(let field, let otherwise):
                 let value = value(of: field, profile, queue).map { escaped($0.prefix(Self.longestValue)) }
-                room -= value?.unicodeScalars.count ?? 0
-                text += value.map { room >= 0 ? $0 : "" } ?? String(otherwise)
+                remaining -= value?.unicodeScalars.count ?? 0
+                text += value.map { remaining >= 0 ? $0 : "" } ?? String(otherwise)
             }
         }
     }

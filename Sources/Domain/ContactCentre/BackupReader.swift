@@ -10,13 +10,13 @@ public import Routing
 /// anew when it comes back.
 public struct BackupReader: Sendable {
     /// Entities of one page: each page looks at all that there are.
-    private static let entities = 500
+    private static let entitiesPerPage = 500
     /// Entities that are read at once.
-    private static let width = 25
+    private static let concurrentReads = 25
     /// Events that are read at once.
-    private static let events = 200
+    private static let eventsPerPage = 200
     /// A page ends behind so many bytes.
-    private static let bytes = 1 << 20
+    private static let bytesPerPage = 1 << 20
     /// A journey or a transcript is cut into records of about so many.
     private static let recordBytes = 128 << 10
 
@@ -65,15 +65,15 @@ public struct BackupReader: Sendable {
 
     /// The keys behind a name: of customers, then of conversations; without those who were or are to be forgotten.
     public func keys(after: String) async throws -> (keys: [(KeyHolder, CustomerKeys)], next: String?) {
-        let leaving = Set(try await system.erasures.pending().erasures.flatMap(\.customers))
+        let erasing = Set(try await system.erasures.pending().erasures.flatMap(\.customers))
         let areCustomers = !after.hasPrefix(KeyHolder.conversations)
-        let names = try await node.keys(of: areCustomers ? .customer : .keys, after: after, limit: Self.entities)
+        let names = try await node.keys(of: areCustomers ? .customer : .keys, after: after, limit: Self.entitiesPerPage)
             .filter { areCustomers || $0.hasPrefix(KeyHolder.conversations) }
         var keys: [(KeyHolder, CustomerKeys)] = []
-        for start in stride(from: 0, to: names.count, by: Self.width) {
-            let group = names[start..<min(start + Self.width, names.count)].map { KeyHolder(name: $0) }
+        for start in stride(from: 0, to: names.count, by: Self.concurrentReads) {
+            let group = names[start..<min(start + Self.concurrentReads, names.count)].map { KeyHolder(name: $0) }
             keys += try await each(group) { holder -> (KeyHolder, CustomerKeys)? in
-                guard try await stays(holder, without: leaving) else { return nil }
+                guard try await isRetained(holder, without: erasing) else { return nil }
                 return try await self.keys(of: holder).map { (holder, $0) }
             }.compactMap(\.self)
         }
@@ -86,10 +86,10 @@ public struct BackupReader: Sendable {
     }
 
     /// What was lost with its shard counts as forgotten: no erasure would find it.
-    private func stays(_ holder: KeyHolder, without leaving: Set<CustomerID>) async throws -> Bool {
+    private func isRetained(_ holder: KeyHolder, without erasing: Set<CustomerID>) async throws -> Bool {
         switch holder {
-        case .customer(let id): !leaving.contains(id)
-        case .conversation(let id): try await system.copy(of: id)?.state.isForgotten == false
+        case .customer(let id): !erasing.contains(id)
+        case .conversation(let id): try await system.copy(of: id)?.state.isErased == false
         }
     }
 
@@ -110,15 +110,15 @@ public struct BackupReader: Sendable {
     ) async throws -> (records: [BackupRecord], next: BackupPlace?) {
         // A listing without a query scans the shard for each page.
         let query = kind == .workItem ? IndexQuery(.workItem) : IndexQuery()
-        let keys = try await node.keys(of: kind, matching: query, after: place.after, limit: Self.entities)
+        let keys = try await node.keys(of: kind, matching: query, after: place.after, limit: Self.entitiesPerPage)
         guard !keys.isEmpty else { return ([], next) }
         var (records, size): ([BackupRecord], Int) = ([], 0)
-        for start in stride(from: 0, to: keys.count, by: Self.width) {
-            let group = Array(keys[start..<min(start + Self.width, keys.count)])
+        for start in stride(from: 0, to: keys.count, by: Self.concurrentReads) {
+            let group = Array(keys[start..<min(start + Self.concurrentReads, keys.count)])
             for (key, (found, rest)) in zip(group, try await each(group, read)) {
                 records += found
                 size += found.reduce(0) { $0 + $1.content.count }
-                if rest != nil || size > Self.bytes {
+                if rest != nil || size > Self.bytesPerPage {
                     return (records, BackupPlace(place.part, after: key, rest: rest))
                 }
             }
@@ -154,9 +154,9 @@ public struct BackupReader: Sendable {
         let place = ArchivePlace(time: rest.time, number: rest.number)
         let entries =
             if let newest = transcript?.last {
-                try await node.archived(Self.events, of: entity, before: place, upTo: newest)
+                try await node.archived(Self.eventsPerPage, of: entity, before: place, upTo: newest)
             } else {
-                try await node.archived(Self.events, of: entity, before: place)
+                try await node.archived(Self.eventsPerPage, of: entity, before: place)
             }
         var parts: [[Archived]] = []
         var size = Int.max / 2
@@ -173,7 +173,7 @@ public struct BackupReader: Sendable {
             return record(kind, of: entity.key, writer.bytes, owner)
         }
         // A node ends a page early where it is long.
-        let isWhole = entries.count < Self.events && parts.count < 2
+        let isWhole = entries.count < Self.eventsPerPage && parts.count < 2
         return (records, isWhole ? nil : entries.last.map { .init(time: $0.place.time, number: $0.place.number) })
     }
 
@@ -202,7 +202,7 @@ public struct BackupReader: Sendable {
         let sealing = try await self.owner(of: first.state)
         // Again, since it forgets before keys go: those that are made after an erasure seal nothing.
         guard let copy = try await system.copy(of: id) else { return ([], nil) }
-        let owner = copy.state.isForgotten ? nil : sealing
+        let owner = copy.state.isErased ? nil : sealing
         let own =
             rest == nil ? [record(id.isTypedWorkItem ? .workItem : .conversation, of: id.key, copy.bytes, owner)] : []
         if id.isTypedWorkItem {
@@ -219,7 +219,7 @@ public struct BackupReader: Sendable {
 
     /// Returns its verified customer, or else the conversation itself; nil if it was erased.
     private func owner(of conversation: ConversationState) async throws -> Owner? {
-        guard !conversation.isForgotten else { return nil }
+        guard !conversation.isErased else { return nil }
         // One who is named and not there was lost with its shard.
         if let id = conversation.work?.verifiedCustomer, let keys = try await store.sealingKeys(of: id) {
             return (.customer(id), keys)

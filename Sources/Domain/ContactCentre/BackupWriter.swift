@@ -24,7 +24,7 @@ public struct BackupWriter: Sendable {
     /// - Parameter keys: those of the record's holder; nil where it has none, or was forgotten since.
     /// - Throws: ``CallError`` when the shard does not answer.
     public func restore(_ record: BackupRecord, keys: CustomerKeys?) async throws -> Outcome {
-        if case .conversation(let id) = record.holder, try await system.copy(of: id)?.state.isForgotten ?? false {
+        if case .conversation(let id) = record.holder, try await system.copy(of: id)?.state.isErased ?? false {
             return .forgotten
         }
         if record.kind == .workItem || record.kind == .workItemHistory, system.node.format < .v24 {

@@ -42,6 +42,6 @@ public final class ConfigurationMirror: Sendable {
         }
         // An answer near its limit may not be all there is.
         let size = changes.reduce(0) { $0 + $1.encoded.count }
-        return size > CentreState.answerLimit / 2 ? try await read(from: result) : result.state
+        return size > CentreState.replyLimit / 2 ? try await read(from: result) : result.state
     }
 }

@@ -135,15 +135,15 @@ public struct ErasureDriver: Sendable {
     /// - Returns: false while it goes on.
     private func erase(_ id: ConversationID, of owners: [CustomerID?]) async throws -> Bool {
         let store = KeyStore(system)
-        if let state = try await system.copy(of: id)?.state, !state.isForgotten {
+        if let state = try await system.copy(of: id)?.state, !state.isErased {
             let owner = state.work?.identification.customer
             guard owners.contains(owner) else { return true }
-            guard state.canForget else { return false }
+            guard state.canErase else { return false }
             // Before: once it has forgotten, no address leads to it, and a node that goes on here would not find its key.
             try await store.erase(.conversation(id))
             try await system.conversation(id).erase(ownedBy: owner)
             // It may have been reopened or linked meanwhile: the next round sees what it is.
-            guard try await system.copy(of: id)?.state.isForgotten ?? true else { return false }
+            guard try await system.copy(of: id)?.state.isErased ?? true else { return false }
         }
         // And after: a backup may have made another key in between.
         try await store.erase(.conversation(id))
@@ -184,9 +184,9 @@ public struct ErasureDriver: Sendable {
     }
 
     /// Asks each node, also behind one that says no.
-    private func all(_ ask: (NodeID) async throws -> Bool) async throws -> Bool {
+    private func all(_ request: (NodeID) async throws -> Bool) async throws -> Bool {
         var areAll = true
-        for peer in node.map.nodes { areAll = try await ask(peer) && areAll }
+        for peer in node.map.nodes { areAll = try await request(peer) && areAll }
         return areAll
     }
 }

@@ -25,7 +25,7 @@ public struct KeyStore: Sendable {
 
     /// Returns nil if no ticket was ever issued.
     public func ticketKey() async throws -> [UInt8]? {
-        var key = await nearKeys(of: Self.tickets).lasting
+        var key = await localKeys(of: Self.tickets).lasting
         if key.isEmpty { key = try await keys(of: Self.tickets).lasting }
         return key.isEmpty ? nil : key
     }
@@ -34,7 +34,7 @@ public struct KeyStore: Sendable {
     public func keys(of customer: CustomerID) async throws -> CustomerKeys { try await keys(of: .customer(customer)) }
 
     func keys(of holder: KeyHolder) async throws -> CustomerKeys {
-        try await unkeyed { try await system.dataKeys(of: holder).view() }
+        try await withoutRequestKey { try await system.dataKeys(of: holder).view() }
     }
 
     /// Nil where there is no such customer. Two reads and a commit for a key that is new, else one read.
@@ -48,13 +48,13 @@ public struct KeyStore: Sendable {
     /// The customer with its last events opened.
     public func open(_ customer: CustomerView) async throws -> CustomerView {
         guard customer.history.events.contains(where: \.isSealed) else { return customer }
-        let near = customer.opened(with: await nearKeys(of: customer.id), by: sealer)
-        guard near.history.events.contains(where: \.isSealed) else { return near }
+        let local = customer.opened(with: await localKeys(of: customer.id), by: sealer)
+        guard local.history.events.contains(where: \.isSealed) else { return local }
         return customer.opened(with: try await keys(of: customer.id), by: sealer)
     }
 
     /// Those of this node's replica, without a word to anybody. What they do not open is for ``keys(of:)``.
-    public func nearKeys(of customer: CustomerID) async -> CustomerKeys {
+    public func localKeys(of customer: CustomerID) async -> CustomerKeys {
         await system.node.replica(of: DataKeysState.id(of: customer), as: DataKeysState.self)?.keys ?? CustomerKeys()
     }
 
@@ -72,27 +72,30 @@ public struct KeyStore: Sendable {
 
     /// - Returns: whether these are the customer's keys now; false where it has others.
     func restore(_ keys: CustomerKeys, of customer: CustomerID) async throws -> Bool {
-        try await unkeyed { try await system.dataKeys(of: .customer(customer)).restore(keys) }.lasting == keys.lasting
+        try await withoutRequestKey { try await system.dataKeys(of: .customer(customer)).restore(keys) }.lasting
+            == keys.lasting
     }
 
-    func erase(_ holder: KeyHolder) async throws { try await unkeyed { try await system.dataKeys(of: holder).erase() } }
+    func erase(_ holder: KeyHolder) async throws {
+        try await withoutRequestKey { try await system.dataKeys(of: holder).erase() }
+    }
 
     private func keys(for customer: CustomerID, from time: Instant, until: Instant?) async throws -> CustomerKeys? {
         let known = try await keys(of: customer)
-        if !known.lasting.isEmpty, known.lackingEnd(from: time, until: until) == nil { return known }
+        if !known.lasting.isEmpty, known.missingTermEnd(from: time, until: until) == nil { return known }
         // Or anybody could fill the store with the keys of nobody.
-        guard try await unkeyed({ try await system.customer(customer).view() }) != nil else { return nil }
+        guard try await withoutRequestKey({ try await system.customer(customer).view() }) != nil else { return nil }
         return try await makeKeys(of: .customer(customer), from: time, until: until)
     }
 
     private func makeKeys(
         of holder: KeyHolder, from time: Instant = .zero, until: Instant? = nil
     ) async throws -> CustomerKeys {
-        try await unkeyed { try await system.dataKeys(of: holder).make(from: time, until: until) }
+        try await withoutRequestKey { try await system.dataKeys(of: holder).make(from: time, until: until) }
     }
 
     /// The answer to a keyed request would be kept, and the keys in it.
-    private func unkeyed<Reply: Sendable>(_ call: () async throws -> Reply) async throws -> Reply {
+    private func withoutRequestKey<Reply: Sendable>(_ call: () async throws -> Reply) async throws -> Reply {
         var context = CallContext.current
         context.key = nil
         return try await CallContext.$current.withValue(context) { try await call() }

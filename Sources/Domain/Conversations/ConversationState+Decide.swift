@@ -31,10 +31,10 @@ package struct ConversationTurn {
     ) -> Decision<ConversationState> {
         if !events.isEmpty {
             keepVerification(of: before)
-            tellCustomer(since: before)
+            updateJourney(since: before)
         }
-        tellIdentifiers(since: before)
-        tellAdded(since: before)
+        updateMentions(since: before)
+        linkAddedInteractions(since: before)
         return Decision(
             reply, events: events, after: state, outgoing: outgoing, notices: notices, archived: archived,
             erasesCachedReplies: events.contains { if case .erased = $0 { true } else { false } })
@@ -48,7 +48,7 @@ package struct ConversationTurn {
         case .withdrawn(let ticket, let wasConnected, let triedDirect, let attempts):
             withdrawn(ticket, wasConnected: wasConnected, triedDirect: triedDirect, attempts)
         case .tooLate(let ticket): tooLate(ticket)
-        case .leaveQueue(let ticket, let way): leaveQueue(ticket, way)
+        case .leaveQueue(let ticket, let action): leaveQueue(ticket, action)
         case .wrapUpTimedOut(let ticket, let attempt, let code):
             wrapUpTimedOut(SegmentID(ticket, attempt: attempt), code)
         case .codeAwaited(let ticket, let agent): codeAwaited(ticket, by: agent)
@@ -73,13 +73,13 @@ package struct ConversationTurn {
             return add(id, media, in: queue, after: over, by: agent)
         case .giveReason(let reason):
             guard state.work != nil else { return .unknown }
-            if state.isForgotten || state.reasons.contains(reason) { return .done }
+            if state.isErased || state.reasons.contains(reason) { return .done }
             guard state.reasons.count < ProtocolLimits.reasons else { return .crowded }
             log(.reasonGiven(reason))
         case .post(let content): return post(content)
-        case .putAside(let items): return putAside(items)
+        case .putAside(let items): return restoreMessages(items)
         case .refer(let id): return .referred(id)
-        case .locate: return state.work == nil ? .unknown : .located(state.ticket, state.line)
+        case .locate: return state.work == nil ? .unknown : .located(state.ticket, state.currentQueue)
         case .view: return state.work.map { .view(ConversationView(state, work: $0)) } ?? .unknown
         case .useLease(let claim, let action): return useLease(claim, action)
         case .reportDelivery(let report): return reportDelivery(report)
@@ -101,8 +101,8 @@ package struct ConversationTurn {
         state.apply(event, at: context.now)
     }
 
-    mutating func tellQueue(_ command: QueueCommand) {
-        outgoing.append(.logged(command, to: state.line.key))
+    mutating func sendToQueue(_ command: QueueCommand) {
+        outgoing.append(.logged(command, to: state.currentQueue.key))
     }
 
     // MARK: requests
@@ -117,7 +117,7 @@ package struct ConversationTurn {
     }
 
     /// The customer waits again; nobody is asked for an owner who is not there any more.
-    private mutating func goOn() {
+    private mutating func requeue() {
         dismissAll(.callOff)
         // Those who were to have it are lost, and are not waited for.
         if state.pending?.kind == .transfer, state.pending?.destination == nil, let work = state.work,
@@ -136,7 +136,7 @@ package struct ConversationTurn {
     /// A typed work item is shelved instead, and then decides itself whether it needs a ticket.
     mutating func issueTicket() {
         guard state.id.isTypedWorkItem else { return enqueue(for: nil) }
-        log(.shelved(state.pending?.destination?.queue ?? state.line))
+        log(.shelved(state.pending?.destination?.queue ?? state.currentQueue))
     }
 
     /// Sends the next ticket to its queue. With an assignment, the ticket closes unless that agent connects.
@@ -151,7 +151,7 @@ package struct ConversationTurn {
             routing.closing = nil
         }
         let keepsAge = isFirst ? work.callback?.due != nil : destination?.keepsAge ?? true
-        tellQueue(
+        sendToQueue(
             .enqueue(
                 Enqueue(
                     ticket: state.ticket, media: work.media, label: work.label, routing: routing,
@@ -166,7 +166,7 @@ package struct ConversationTurn {
         guard state.work != nil else { return .unknown }
         guard state.isOpen else { return .alreadyEnded }
         if let agent, state.owner?.agent != agent { return .notOwner }
-        wishEnd(reason ?? (state.owner == nil ? .cancelled : .completed))
+        requestEnd(reason ?? (state.owner == nil ? .cancelled : .completed))
         return .done
     }
 
@@ -175,13 +175,13 @@ package struct ConversationTurn {
         guard state.isOpen else { return .alreadyEnded }
         guard !state.isToBeCalled else { return .isCallback }
         guard state.owner == nil else { return .alreadyConnected }
-        wishEnd(.abandoned)
+        requestEnd(.abandoned)
         return .done
     }
 
     /// Abandon, end and cancel always take effect; during a pending withdrawal only the wish is noted.
-    package mutating func wishEnd(_ reason: EndReason) {
-        guard state.wish == nil else { return }
+    package mutating func requestEnd(_ reason: EndReason) {
+        guard state.requestedEnd == nil else { return }
         if state.isLeased { return endSelfService(as: reason) }
         if state.isShelved { return close(as: reason) }
         log(.endWished(reason))
@@ -191,7 +191,7 @@ package struct ConversationTurn {
 
     mutating func withdraw(_ kind: WithdrawKind, to destination: Destination?) {
         log(.withdrawalAsked(kind, destination))
-        tellQueue(.withdraw(state.ticket, kind))
+        sendToQueue(.withdraw(state.ticket, kind))
         if kind != .move, let owner = state.owner {
             outgoing.append(.logged(AgentCommand.over(state.ticket), to: owner.agent.key))
         }
@@ -200,34 +200,34 @@ package struct ConversationTurn {
     /// Takes effect while it waits or rings. What a pending move carries along is noted for the next line.
     private mutating func change(_ change: ConversationChange) -> ConversationReply {
         guard let work = state.work else { return .unknown }
-        guard state.isOpen, state.wish == nil else { return .alreadyEnded }
+        guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
         guard state.owner == nil else { return .alreadyConnected }
         if state.isLeased {
             changeFallback(change)
             return .done
         }
-        let queue = change.queue.flatMap { $0 == state.line ? nil : $0 }
-        let isMeantElsewhere = queue != nil || change.due != nil || change.agent != nil
-        guard !isMeantElsewhere || !state.isLeaving else { return .leaving }
+        let queue = change.queue.flatMap { $0 == state.currentQueue ? nil : $0 }
+        let changesTarget = queue != nil || change.due != nil || change.agent != nil
+        guard !changesTarget || !state.isLeaving else { return .leaving }
         if let attributes = change.attributes, attributes != work.attributes { log(.attributesSet(attributes)) }
         let routing = change.applied(to: work.routing)
         if routing != work.routing {
             log(.rerouted(routing))
-            if queue == nil, !state.isLeaving { tellQueue(.change(state.ticket, routing)) }
+            if queue == nil, !state.isLeaving { sendToQueue(.change(state.ticket, routing)) }
             if let agent = change.agent { notice("conversation.assigned", [.init("agent", .text(agent.key))]) }
         }
-        let isPutOff = agree(change)
-        if queue != nil || isPutOff {
-            withdraw(.move, to: Destination(queue ?? state.line))
+        let isRescheduled = updateCallback(change)
+        if queue != nil || isRescheduled {
+            withdraw(.move, to: Destination(queue ?? state.currentQueue))
             if context.planted == .nextEarly { issueTicket() }
         }
         return .done
     }
 
     /// What keeps the owner from giving the customer away, or from putting it aside; nil: nothing.
-    package func hindrance(for agent: AgentID?) -> ConversationReply? {
+    package func transferRefusal(for agent: AgentID?) -> ConversationReply? {
         guard state.work != nil else { return .unknown }
-        guard state.isOpen, state.wish == nil else { return .alreadyEnded }
+        guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
         guard let owner = state.owner else { return .notConnected }
         if let agent, agent != owner.agent { return .notOwner }
         guard !state.isLeaving else { return .leaving }
@@ -237,7 +237,7 @@ package struct ConversationTurn {
 
     /// Whoever carries the call takes it there; its queue counts a transfer.
     private mutating func transferOut(to number: String, by agent: AgentID?) -> ConversationReply {
-        if let hindrance = hindrance(for: agent) { return hindrance }
+        if let refusal = transferRefusal(for: agent) { return refusal }
         log(.transferredOut(number))
         withdraw(.transfer, to: nil)
         notice("conversation.transferred", [.init("external", .flag(true))])
@@ -245,7 +245,7 @@ package struct ConversationTurn {
     }
 
     private mutating func transfer(_ transfer: Transfer) -> ConversationReply {
-        if let hindrance = hindrance(for: transfer.by) { return hindrance }
+        if let refusal = transferRefusal(for: transfer.by) { return refusal }
         guard let work = state.work, let owner = state.owner else { return .notConnected }
         if case .agent(let agent, let isOnQueue) = transfer.target {
             guard agent != owner.agent else { return .alreadyConnected }
@@ -257,14 +257,14 @@ package struct ConversationTurn {
             withdraw(.transfer, to: Destination(queue, keepsAge: transfer.keepsAge, leaver: owner.agent))
             notice("conversation.transferred", [.init("queue", .text(queue.key))])
         case .agent(let agent, _):
-            withdraw(.transfer, to: Destination(state.line))
+            withdraw(.transfer, to: Destination(state.currentQueue))
             notice("conversation.transferred", [.init("agent", .text(agent.key))])
         }
         return .done
     }
 
     private mutating func handle(_ change: HandlingChange, by agent: AgentID?) -> ConversationReply {
-        if let hindrance = hindrance(for: agent) { return hindrance }
+        if let refusal = transferRefusal(for: agent) { return refusal }
         guard let owner = state.owner else { return .notConnected }
         guard let handling = change.applied(to: owner.handling) else { return .handledOtherwise(owner.handling) }
         handle(owner, handling)
@@ -296,26 +296,28 @@ package struct ConversationTurn {
         notice(
             "conversation.\(name)",
             [
-                .init("queue", .text((participant?.queue ?? state.line).key)),
+                .init("queue", .text((participant?.queue ?? state.currentQueue).key)),
                 .init("agent", .text(connection.agent.key)),
                 .init("segment", .text(segment.text)),
             ])
-        if connection.isParked, state.wish == nil, let owner = state.owner { handle(owner, .parked) }
+        if connection.isParked, state.requestedEnd == nil, let owner = state.owner { handle(owner, .parked) }
     }
 
     mutating func withdrawn(
         _ ticket: Ticket, wasConnected: Bool, triedDirect: Bool, _ attempts: [FinishedAttempt]
     ) {
-        if let participant = state.participant(ticket) { return over(participant, attempts) }
+        if let participant = state.participant(ticket) { return participantLeft(participant, attempts) }
         guard state.isLive(ticket) else { return }
         let hasTalked = wasConnected && !state.isToBeCalled
         log(.withdrawn(ticket, triedDirect: triedDirect, attempts: attempts))
         let isOutbound = state.work?.outboundBy != nil && ticket.number == 1
-        let wish = state.wish ?? (isOutbound && !wasConnected ? .failed : nil)
-        guard let wish else { return state.successor != nil ? handOver() : goOn() }
+        let requestedEnd = state.requestedEnd ?? (isOutbound && !wasConnected ? .failed : nil)
+        guard let requestedEnd else { return state.successor != nil ? handOver() : requeue() }
         // A contact that took place is complete; a work item, and a call that goes outside, is what somebody says.
-        let isAsSaid = state.work?.media == .workitem || wish == .transferredOut
-        let reason = isAsSaid ? wish : hasTalked ? .completed : (wish == .completed ? .cancelled : wish)
+        let keepsRequestedReason = state.work?.media == .workitem || requestedEnd == .transferredOut
+        let reason =
+            keepsRequestedReason
+            ? requestedEnd : hasTalked ? .completed : (requestedEnd == .completed ? .cancelled : requestedEnd)
         close(as: reason)
     }
 
@@ -328,37 +330,37 @@ package struct ConversationTurn {
     private mutating func tooLate(_ ticket: Ticket) {
         guard ticket == state.ticket, state.pending?.kind == .move else { return }
         log(.withdrawalFailed)
-        if state.wish != nil { withdraw(.end, to: nil) }
+        if state.requestedEnd != nil { withdraw(.end, to: nil) }
     }
 
     /// The queue lets go of it: the rest of the wait is elsewhere, at the same age, or there is none.
-    private mutating func leaveQueue(_ ticket: Ticket, _ way: OverflowAction) {
-        guard state.isLive(ticket), state.wish == nil, state.pending == nil, state.owner == nil else {
+    private mutating func leaveQueue(_ ticket: Ticket, _ action: OverflowAction) {
+        guard state.isLive(ticket), state.requestedEnd == nil, state.pending == nil, state.owner == nil else {
             return
         }
-        switch way {
+        switch action {
         case .queue(let queue): return withdraw(.move, to: Destination(queue))
-        case .noCall: return wishEnd(.flowOut)
+        case .noCall: return requestEnd(.flowOut)
         case .callback, .message, .end: break
         }
         // Who was promised a call meanwhile is not let go.
         guard !state.isToBeCalled else { return }
-        if case .callback(let boost) = way, callBackInstead(boost) { return }
-        if way == .message { notice("conversation.messageAsked", [.init("queue", .text(state.line.key))]) }
-        wishEnd(.flowOut)
+        if case .callback(let boost) = action, callBackInstead(boost) { return }
+        if action == .message { notice("conversation.messageAsked", [.init("queue", .text(state.currentQueue.key))]) }
+        requestEnd(.flowOut)
     }
 
     /// The queue's shard lost what it held: the ticket counts as withdrawn (docs/models/recovery.md).
     private mutating func recovered(_ shard: ShardID) {
-        remindIdentifiers(on: shard)
+        resendMentions(on: shard)
         for participant in state.participants
         where participant.queue.entity.shard(of: context.shardCount) == shard {
-            over(participant, [])
+            participantLeft(participant, [])
             // No later ticket would clear away what the queue may still hold of it.
             let ticket = Ticket(state.id, participant.ticket)
             outgoing.append(.logged(QueueCommand.withdraw(ticket, .callOff), to: participant.queue.key))
         }
-        guard state.isOpen, state.line.entity.shard(of: context.shardCount) == shard else { return }
+        guard state.isOpen, state.currentQueue.entity.shard(of: context.shardCount) == shard else { return }
         withdrawn(state.ticket, wasConnected: state.owner != nil, triedDirect: false, [])
     }
 

@@ -5,7 +5,7 @@ extension ConversationState {
     var noticeFields: [Notice.Pair] {
         guard let work else { return [] }
         var fields: [Notice.Pair] = [
-            .init("queue", .text(line.key)), .init("mediaType", .text(work.media.description)),
+            .init("queue", .text(currentQueue.key)), .init("mediaType", .text(work.media.description)),
         ]
         if work.isOutbound { fields.append(.init("direction", .text("outbound"))) }
         // Erasure does not cover events, so publish only a value that cannot be an address or a number.

@@ -14,7 +14,7 @@ extension ConversationState {
         static let leavers = Parts(rawValue: 1 << 3)
         static let pending = Parts(rawValue: 1 << 4)
         static let destination = Parts(rawValue: 1 << 5)
-        static let wish = Parts(rawValue: 1 << 6)
+        static let requestedEnd = Parts(rawValue: 1 << 6)
         static let participants = Parts(rawValue: 1 << 7)
     }
 
@@ -26,7 +26,7 @@ extension ConversationState {
         if !leavers.isEmpty { parts.insert(.leavers) }
         if pending != nil { parts.insert(.pending) }
         if pending?.destination != nil { parts.insert(.destination) }
-        if wish != nil { parts.insert(.wish) }
+        if requestedEnd != nil { parts.insert(.requestedEnd) }
         if !participants.isEmpty { parts.insert(.participants) }
         return parts
     }
@@ -55,11 +55,11 @@ extension ConversationState {
         if !leavers.isEmpty { writer.write(leavers) }
         if let pending { writer.write(pending.kind) }
         if let destination = pending?.destination { writer.write(destination) }
-        if let wish { writer.write(wish) }
-        if wish == .transferredOut { writer.write(transferredTo) }
+        if let requestedEnd { writer.write(requestedEnd) }
+        if requestedEnd == .transferredOut { writer.write(transferredTo) }
         if !participants.isEmpty { writer.write(participants) }
         writer.writeCount(segments.count)
-        for segment in segments { segment.encodeState(into: &writer, since: created, in: line) }
+        for segment in segments { segment.encodeState(into: &writer, since: created, in: currentQueue) }
     }
 
     public init(key: String, decodingState reader: inout ByteReader) throws(WireError) {
@@ -90,11 +90,11 @@ extension ConversationState {
                 kind: try reader.read(),
                 destination: parts.contains(.destination) ? try reader.read(Destination.self) : nil)
         }
-        if parts.contains(.wish) { wish = try reader.read(EndReason.self) }
-        if wish == .transferredOut { transferredTo = try reader.readOptional() }
+        if parts.contains(.requestedEnd) { requestedEnd = try reader.read(EndReason.self) }
+        if requestedEnd == .transferredOut { transferredTo = try reader.readOptional() }
         if parts.contains(.participants) { participants = try reader.readList(limit: ProtocolLimits.participants) }
         for _ in 0..<(try reader.readCount(each: 5, limit: Self.segmentLimit)) {
-            segments.append(try Segment(decodingState: &reader, of: id, since: created, in: line))
+            segments.append(try Segment(decodingState: &reader, of: id, since: created, in: currentQueue))
         }
     }
 }
@@ -121,7 +121,7 @@ extension Segment {
     private static let stateBits: UInt16 = 0b111
 
     /// The conversation of a segment's ticket is always its own, so that it is not written.
-    fileprivate func encodeState(into writer: inout ByteWriter, since created: Instant, in line: QueueID) {
+    fileprivate func encodeState(into writer: inout ByteWriter, since created: Instant, in currentQueue: QueueID) {
         var parts: Parts = []
         if connected != nil { parts.insert(.connected) }
         if ended != nil { parts.insert(.ended) }
@@ -129,7 +129,7 @@ extension Segment {
         if notes != nil { parts.insert(.notes) }
         if codeByDefault { parts.insert(.codeByDefault) }
         if owesCode { parts.insert(.owesCode) }
-        if queue != line { parts.insert(.queue) }
+        if queue != currentQueue { parts.insert(.queue) }
         if role != .owner { parts.insert(.role) }
         if receipt != nil { parts.insert(.receipt) }
         if isOwn { parts.insert(.isOwn) }
@@ -149,7 +149,7 @@ extension Segment {
 
     fileprivate init(
         decodingState reader: inout ByteReader, of conversation: ConversationID, since created: Instant,
-        in line: QueueID
+        in currentQueue: QueueID
     ) throws(WireError) {
         let bits = try reader.read(UInt16.self)
         guard let state = State(rawValue: UInt8(bits & Self.stateBits)) else {
@@ -165,7 +165,7 @@ extension Segment {
         let code = parts.contains(.code) ? try reader.readString() : nil
         let notes = parts.contains(.notes) ? try reader.readString() : nil
         self.init(
-            id: id, queue: parts.contains(.queue) ? try reader.read() : line, agent: agent, state: state,
+            id: id, queue: parts.contains(.queue) ? try reader.read() : currentQueue, agent: agent, state: state,
             offered: offered, connected: connected, ended: ended, owesCode: parts.contains(.owesCode),
             isOwn: parts.contains(.isOwn),
             receipt: parts.contains(.receipt) ? try reader.read() : nil)

@@ -59,7 +59,7 @@ public struct ConversationState: Entity, Equatable {
     /// Nil until somebody has written, and once it is forgotten.
     public internal(set) var transcript: Transcript?
     var pending: Pending?
-    var wish: EndReason?
+    var requestedEnd: EndReason?
     /// What its customer has written since the end was wished for.
     var next: NewConversation? {
         get { sharedNext?.value }
@@ -73,7 +73,7 @@ public struct ConversationState: Entity, Equatable {
 
     public init(key: String) { id = ConversationID(key) }
 
-    public var line: QueueID { work?.queue ?? QueueID("") }
+    public var currentQueue: QueueID { work?.queue ?? QueueID("") }
     public var ticket: Ticket { Ticket(id, ticketNumber) }
     /// Who has talked with the customer last.
     package var lastAgent: AgentID? {
@@ -82,7 +82,7 @@ public struct ConversationState: Entity, Equatable {
     }
     public var isOpen: Bool { work != nil && ended == nil }
     /// Nothing that is written about it is kept any more.
-    public var isForgotten: Bool { work?.identification == .forgotten }
+    public var isErased: Bool { work?.identification == .forgotten }
     /// The customer is not on the line yet: it is called once an agent has accepted.
     public var isToBeCalled: Bool { work?.callback.map { !$0.isReached } ?? false }
     /// An agent calls the customer.
@@ -116,7 +116,7 @@ public struct ConversationState: Entity, Equatable {
         case .restored(let state): self = restored(from: state) ?? self
         case .reopened(let work):
             self.work = work
-            (ended, endReason, wish, next, transferredTo) = (nil, nil, nil, nil, nil)
+            (ended, endReason, requestedEnd, next, transferredTo) = (nil, nil, nil, nil, nil)
             (began, waitingSince) = (time, time)
         case .ticketIssued(let number, let queue):
             if ticketNumber == 0 { waitingSince = max(time, work?.callback?.due ?? time) }
@@ -143,14 +143,14 @@ public struct ConversationState: Entity, Equatable {
                 state: .connected, offered: connection.offered, connected: time, owesCode: connection.owesCode,
                 isOwn: connection.isOwn, receipt: connection.receipt)
             segment.role = participant(ticket)?.role ?? .owner
-            keep(segment)
+            addSegment(segment)
         case .withdrawalAsked(let kind, let destination): pending = Pending(kind: kind, destination: destination)
         case .withdrawalFailed:
             pending = nil
             // Another time was agreed while an agent took it.
             waitingSince = min(waitingSince, time)
-        case .endWished(let reason): wish = wish ?? reason
-        case .transferredOut(let number): (wish, transferredTo) = (.transferredOut, number)
+        case .endWished(let reason): requestedEnd = requestedEnd ?? reason
+        case .transferredOut(let number): (requestedEnd, transferredTo) = (.transferredOut, number)
         case .withdrawn(let ticket, let triedDirect, let attempts):
             for attempt in attempts { finish(ticket, attempt) }
             closeOpenSegments(of: ticket, at: time)
@@ -190,10 +190,10 @@ public struct ConversationState: Entity, Equatable {
         case .listened(let number, let role, let agent):
             lastTicket = number
             var segment = Segment(
-                id: SegmentID(Ticket(id, number), attempt: 1), queue: line, agent: agent, state: .connected,
+                id: SegmentID(Ticket(id, number), attempt: 1), queue: currentQueue, agent: agent, state: .connected,
                 offered: time, connected: time)
             segment.role = role
-            keep(segment)
+            addSegment(segment)
         case .stoppedListening(let segment): endListening(segment, at: time)
         case .connectionFailed:
             for index in segments.indices where segments[index].id.ticket == ticket {
@@ -268,7 +268,7 @@ public struct ConversationState: Entity, Equatable {
         owner = nil
     }
 
-    func queue(of ticket: Ticket) -> QueueID { participant(ticket)?.queue ?? line }
+    func queue(of ticket: Ticket) -> QueueID { participant(ticket)?.queue ?? currentQueue }
 
     /// Whoever listens, or only this one, does so no longer.
     private mutating func endListening(_ segment: SegmentID? = nil, at time: Instant) {
@@ -297,7 +297,7 @@ public struct ConversationState: Entity, Equatable {
                 id: id, queue: queue(of: ticket), agent: attempt.agent, state: state, offered: attempt.offered,
                 connected: attempt.connected, ended: attempt.ended, receipt: attempt.receipt)
             segment.role = participant(ticket)?.role ?? .owner
-            keep(segment)
+            addSegment(segment)
         }
     }
 
@@ -309,7 +309,7 @@ public struct ConversationState: Entity, Equatable {
         }
     }
 
-    private mutating func keep(_ segment: Segment) {
+    private mutating func addSegment(_ segment: Segment) {
         if segments.count == Self.segmentLimit {
             segments.remove(at: segments.firstIndex { $0.connected == nil } ?? 0)
         }

@@ -9,7 +9,7 @@ extension ConversationTurn {
             return .unknown
         }
         log(.restored(bytes))
-        for participant in state.participants { over(participant, []) }
+        for participant in state.participants { participantLeft(participant, []) }
         guard state.isOpen, let media = state.work?.media else { return .done }
         // Whoever was on the line is not there any more; everything else goes on waiting at its age.
         let isInterrupted = media == .voice || media == .chat
@@ -18,7 +18,7 @@ extension ConversationTurn {
             if isInterrupted { endSelfService(as: .failed) } else { expireLease() }
             return .done
         }
-        if isInterrupted, state.wish == nil { log(.endWished(.failed)) }
+        if isInterrupted, state.requestedEnd == nil { log(.endWished(.failed)) }
         withdrawn(state.ticket, wasConnected: state.owner != nil, triedDirect: false, [])
         return .done
     }

@@ -6,7 +6,7 @@ extension ConversationTurn {
     /// It keeps its place, its skills and its data.
     mutating func callBack(_ callback: Callback, boost: Int32) -> ConversationReply {
         guard let work = state.work else { return .unknown }
-        guard state.isOpen, state.wish == nil else { return .alreadyEnded }
+        guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
         guard !state.isLeased else { return .leased }
         // Who was called back, and waits again after a transfer, may ask for another call.
         guard !state.isToBeCalled else { return .isCallback }
@@ -22,9 +22,9 @@ extension ConversationTurn {
         log(.callbackAgreed(callback))
         notice("conversation.callbackAgreed", [])
         if callback.due != nil {
-            withdraw(.move, to: Destination(state.line))
+            withdraw(.move, to: Destination(state.currentQueue))
         } else if !state.isLeaving {
-            tellQueue(.change(state.ticket, routing, callsBack: callback.number))
+            sendToQueue(.change(state.ticket, routing, callsBack: callback.number))
         }
         return .done
     }
@@ -40,7 +40,7 @@ extension ConversationTurn {
 
     /// Another number, or another time.
     /// - Returns: whether it is to leave its place.
-    mutating func agree(_ change: ConversationChange) -> Bool {
+    mutating func updateCallback(_ change: ConversationChange) -> Bool {
         guard var callback = state.work?.callback, change.number != nil || change.due != nil else { return false }
         if let number = change.number { callback.number = number }
         if let due = change.due { callback.due = due }
@@ -51,7 +51,7 @@ extension ConversationTurn {
     /// Who answers is with the agent; who does not is called again, until that was often enough.
     mutating func dialled(_ outcome: DialOutcome, _ rules: CallbackRules, by agent: AgentID?) -> ConversationReply {
         guard state.work != nil else { return .unknown }
-        guard state.isOpen, state.wish == nil else { return .alreadyEnded }
+        guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
         guard let owner = state.owner, state.isDialing else { return .notDialing }
         if let agent, agent != owner.agent { return .notOwner }
         guard !state.isLeaving else { return .leaving }
@@ -61,11 +61,11 @@ extension ConversationTurn {
             noticeConnected()
             return .done
         }
-        giveBack(owner, retryAt: retryAt)
+        returnToQueue(owner, retryAt: retryAt)
         notice(
             "conversation.notReached",
             [.init("agent", .text(owner.agent.key)), .init("outcome", .text(outcome.rawValue))])
-        if state.work?.callback?.attempts.count ?? 0 >= rules.attempts { wishEnd(.exhausted) }
+        if state.work?.callback?.attempts.count ?? 0 >= rules.attempts { requestEnd(.exhausted) }
         return .done
     }
 }

@@ -3,18 +3,18 @@ internal import Primitives
 /// Somebody whom the owner asks, and agents whom the customer loses (routing-semantics 5 and 7).
 extension ConversationTurn {
     /// The customer is held, and one agent or a queue is asked for somebody else.
-    mutating func consult(_ asked: Transfer) -> ConversationReply {
+    mutating func consult(_ request: Transfer) -> ConversationReply {
         guard let work = state.work else { return .unknown }
-        guard state.isOpen, state.wish == nil else { return .alreadyEnded }
+        guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
         guard let owner = state.owner else { return .notConnected }
-        if let agent = asked.by, agent != owner.agent { return .notOwner }
+        if let agent = request.by, agent != owner.agent { return .notOwner }
         guard !state.isLeaving else { return .leaving }
         guard state.consult == nil else { return .consulting }
         guard state.participants.count < ProtocolLimits.participants else { return .crowded }
         guard owner.handling == .active else { return .handledOtherwise(owner.handling) }
         guard !state.isDialing else { return .dialing }
-        var (queue, agent) = (state.line, AgentID?.none)
-        switch asked.target {
+        var (queue, agent) = (state.currentQueue, AgentID?.none)
+        switch request.target {
         case .queue(let other): queue = other
         case .agent(let other, let isFree):
             guard other != owner.agent, !state.takesPart(other) else { return .alreadyConnected }
@@ -22,13 +22,13 @@ extension ConversationTurn {
             agent = other
         }
         handle(owner, .held)
-        invite(agent.map { Assignment($0) }, as: .consult, in: queue, asked.applied(to: work.routing))
+        invite(agent.map { Assignment($0) }, as: .consult, in: queue, request.applied(to: work.routing))
         return .done
     }
 
     mutating func changeConsult(_ change: ConsultChange, by agent: AgentID?) -> ConversationReply {
         guard state.work != nil else { return .unknown }
-        guard state.isOpen, state.wish == nil else { return .alreadyEnded }
+        guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
         guard let owner = state.owner else { return .notConnected }
         if let agent, agent != owner.agent { return .notOwner }
         guard !state.isLeaving else { return .leaving }
@@ -39,21 +39,21 @@ extension ConversationTurn {
         case .complete: withdraw(.transfer, to: nil)
         case .cancel:
             dismiss(consult, .callOff)
-            takeBack()
+            resumeIfHeld()
         case .swap: handle(owner, owner.handling == .held ? .active : .held)
         }
         return .done
     }
 
     /// The owner talks with the customer again.
-    mutating func takeBack() {
+    mutating func resumeIfHeld() {
         if let owner = state.owner, owner.handling == .held { handle(owner, .active) }
     }
 
     /// The owner has let go: who took part with it is the owner.
     mutating func handOver() {
         log(.handedOver)
-        if context.format >= .v24 { tellQueue(.handedOver(state.ticket)) }
+        if context.format >= .v24 { sendToQueue(.handedOver(state.ticket)) }
         noticeConnected()
     }
 
@@ -64,7 +64,7 @@ extension ConversationTurn {
         notice(
             "conversation.connected",
             [
-                .init("queue", .text(state.line.key)), .init("agent", .text(owner.agent.key)),
+                .init("queue", .text(state.currentQueue.key)), .init("agent", .text(owner.agent.key)),
                 .init("segment", .text(segment.text)),
             ])
     }
@@ -74,32 +74,32 @@ extension ConversationTurn {
     /// The customer goes back to the line, to the same place.
     mutating func connectFailed(by agent: AgentID?) -> ConversationReply {
         guard state.work != nil else { return .unknown }
-        guard state.isOpen, state.wish == nil else { return .alreadyEnded }
+        guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
         guard let owner = state.owner else { return .notConnected }
         if let agent, agent != owner.agent { return .notOwner }
         guard !state.isLeaving else { return .leaving }
         guard state.isAlone else { return .consulting }
         guard !state.isDialing else { return .dialing }
         log(.connectionFailed)
-        giveBack(owner)
+        returnToQueue(owner)
         notice("conversation.connectFailed", [.init("agent", .text(owner.agent.key))])
         return .done
     }
 
     /// The ticket comes back to its line, which may have yet to hear of changes that came too late for a move.
     /// - Parameter retryAt: when the customer is to be called again.
-    mutating func giveBack(_ owner: ConnectedAgent, retryAt: Instant? = nil) {
+    mutating func returnToQueue(_ owner: ConnectedAgent, retryAt: Instant? = nil) {
         guard let work = state.work else { return }
-        tellQueue(.change(state.ticket, work.routing, callsBack: state.isToBeCalled ? work.callback?.number : nil))
-        tellQueue(.failed(state.ticket, attempt: owner.attempt, retryAt: retryAt))
+        sendToQueue(.change(state.ticket, work.routing, callsBack: state.isToBeCalled ? work.callback?.number : nil))
+        sendToQueue(.failed(state.ticket, attempt: owner.attempt, retryAt: retryAt))
     }
 
     /// Whoever talks goes on with the customer; nobody does: it waits again, at its age, or ends.
     mutating func agentLost(_ ticket: Ticket, _ attempt: UInt32, _ then: OnAgentLost) {
-        guard state.isOpen, state.wish == nil else { return }
+        guard state.isOpen, state.requestedEnd == nil else { return }
         if let participant = state.participant(ticket), participant.connection?.attempt == attempt {
             dismiss(participant, .callOff)
-            if participant.role == .consult, !state.isLeaving { takeBack() }
+            if participant.role == .consult, !state.isLeaving { resumeIfHeld() }
         }
         guard !state.isLeaving, ticket == state.ticket, state.owner?.attempt == attempt else { return }
         notice("conversation.agentLost", [.init("agent", .text(state.owner?.agent.key ?? ""))])
@@ -107,8 +107,8 @@ extension ConversationTurn {
         switch then {
         case .requeue:
             if let work = state.work { log(.rerouted(work.routing.served)) }
-            withdraw(.transfer, to: Destination(state.line))
-        case .end: wishEnd(.completed)
+            withdraw(.transfer, to: Destination(state.currentQueue))
+        case .end: requestEnd(.completed)
         }
     }
 }

@@ -6,8 +6,8 @@ extension ConversationTurn {
     /// - Returns: its view while it goes on, and nothing is forgotten.
     mutating func erase(of customer: CustomerID?) -> ConversationReply {
         guard let work = state.work else { return .unknown }
-        guard work.identification.customer == customer, !state.isForgotten else { return .done }
-        guard state.canForget else { return take(.view) }
+        guard work.identification.customer == customer, !state.isErased else { return .done }
+        guard state.canErase else { return take(.view) }
         if let thread = work.thread { outgoing.append(.logged(ThreadCommand.letGo(state.id), to: thread.key)) }
         log(.erased)
         if context.format >= .v24 {
@@ -20,7 +20,7 @@ extension ConversationTurn {
     }
 
     /// While it is in nobody's journey, the addresses and numbers that it came with know of it.
-    mutating func tellIdentifiers(since before: ConversationState) {
+    mutating func updateMentions(since before: ConversationState) {
         guard events.contains(where: \.concernsCustomer) else { return }
         let now = state.mentioned
         for identifier in now.symmetricDifference(before.mentioned).sorted() {
@@ -30,7 +30,7 @@ extension ConversationTurn {
     }
 
     /// Those of a shard that lost what it held have forgotten it.
-    mutating func remindIdentifiers(on shard: ShardID) {
+    mutating func resendMentions(on shard: ShardID) {
         for identifier in state.mentioned.sorted() where identifier.entity.shard(of: context.shardCount) == shard {
             outgoing.append(.logged(IdentifierCommand.mention(state.id, stands: true), to: identifier.description))
         }
@@ -39,7 +39,7 @@ extension ConversationTurn {
 
 extension ConversationState {
     /// It has ended. The ticket of somebody who took part names the customer in its queue, and may be withdrawn only after the end.
-    public var canForget: Bool { ended != nil && participants.isEmpty }
+    public var canErase: Bool { ended != nil && participants.isEmpty }
 
     /// The addresses and numbers that it came with, while it is nobody's.
     public var mentioned: Set<CustomerIdentifier> {

@@ -5,7 +5,7 @@ internal import Primitives
 /// Each ticket is one wait: an `acdStartEvent`, and once it is over an `acdEndEvent`, whether anybody came or not.
 extension ConversationTurn {
     /// Tells the customer what this turn has brought: one message when a wait begins, one whenever somebody has done with it.
-    mutating func tellCustomer(since before: ConversationState) {
+    mutating func updateJourney(since before: ConversationState) {
         guard let work = state.work, let customer = work.identification.customer else { return }
         let isNew = before.work?.identification.customer != customer || before.work?.division != work.division
         let isConfirmed = before.work?.isUnverified == true && !work.isUnverified
@@ -13,11 +13,11 @@ extension ConversationTurn {
             let mark: [Notice.Pair] = work.isUnverified ? [.init("unverified", .flag(true))] : []
             notice("conversation.identified", [.init("customerId", .text(customer.key))] + mark)
         }
-        var news: [JourneyEvent] = []
+        var entries: [JourneyEvent] = []
         var step: ContactStep?
         var before = before
         for event in events {
-            news += told(of: event, work, since: before)
+            entries += journeyEvents(of: event, work, since: before)
             switch event {
             case .restored(let bytes):
                 before = state.restored(from: bytes) ?? before
@@ -28,13 +28,13 @@ extension ConversationTurn {
             default: break
             }
         }
-        if isConfirmed { news.append(happened(.customerConfirmedEvent, at: context.now)) }
-        guard !news.isEmpty || step != nil else { return }
+        if isConfirmed { entries.append(journeyEvent(.customerConfirmedEvent, at: context.now)) }
+        guard !entries.isEmpty || step != nil else { return }
         outgoing.append(
-            .logged(CustomerCommand.tell(news.suffix(ProtocolLimits.archiveBatch), step), to: customer.key))
+            .logged(CustomerCommand.tell(entries.suffix(ProtocolLimits.archiveBatch), step), to: customer.key))
     }
 
-    private func told(
+    private func journeyEvents(
         of event: ConversationEvent, _ work: NewConversation, since before: ConversationState
     ) -> [JourneyEvent] {
         switch event {
@@ -48,7 +48,7 @@ extension ConversationTurn {
             return served(ticket, in: before.queue(of: ticket), until: context.now)
         case .dialled(let outcome, _):
             let agent = ("agent", before.owner?.agent.key ?? "")
-            return [happened(.outboundInitEvent, at: context.now, agent, ("outcome", "\(outcome)"))]
+            return [journeyEvent(.outboundInitEvent, at: context.now, agent, ("outcome", "\(outcome)"))]
         case .wrapUpSet(let id, let code, _, _):
             guard let segment = before.segments.first(where: { $0.id == id }) else { return [] }
             return afterWork(segment) + wrappedUp(segment, code, at: context.now)
@@ -57,10 +57,12 @@ extension ConversationTurn {
         }
     }
 
-    private var selfServiceStart: JourneyEvent { happened(.flowStartEvent, at: state.began, ("queue", state.line.key)) }
+    private var selfServiceStart: JourneyEvent {
+        journeyEvent(.flowStartEvent, at: state.began, ("queue", state.currentQueue.key))
+    }
 
     private func selfServiceEnd(_ outcome: Lease.State, at time: Instant) -> JourneyEvent {
-        happened(.flowEndEvent, at: time, ("outcome", outcome.rawValue))
+        journeyEvent(.flowEndEvent, at: time, ("outcome", outcome.rawValue))
     }
 
     private var missedSelfService: [JourneyEvent] {
@@ -74,18 +76,18 @@ extension ConversationTurn {
         let current: [Ticket] = state.hasTicket ? [state.ticket] : []
         let live = current + state.participants.map { Ticket(state.id, $0.ticket) }
         let offered = state.segments.filter { !$0.role.isSilent }
-        var news: [JourneyEvent] = []
+        var entries: [JourneyEvent] = []
         for ticket in Set(offered.map(\.id.ticket) + live + [state.ticket]).sorted() where ticket.number > 0 {
             let own = offered.filter { $0.id.ticket == ticket }
             let queue = own.first?.queue ?? state.queue(of: ticket)
             let since = ticket.number == 1 ? state.created : own.first?.offered ?? min(state.waitingSince, context.now)
-            news.append(waits(in: queue, since: since))
+            entries.append(waits(in: queue, since: since))
             if live.contains(ticket) { continue }
-            news += served(ticket, in: queue, until: own.last?.ended ?? state.ended ?? context.now)
+            entries += served(ticket, in: queue, until: own.last?.ended ?? state.ended ?? context.now)
         }
-        news += offered.flatMap { wrappedUp($0, $0.code, at: $0.ended ?? context.now) }
-        if let time = state.ended, let reason = state.endReason { news.append(ended(reason, at: time)) }
-        return news
+        entries += offered.flatMap { wrappedUp($0, $0.code, at: $0.ended ?? context.now) }
+        if let time = state.ended, let reason = state.endReason { entries.append(ended(reason, at: time)) }
+        return entries
     }
 
     private func finished(as reason: EndReason) -> ContactStep {
@@ -93,16 +95,16 @@ extension ConversationTurn {
     }
 
     private func begun(_ work: NewConversation) -> [JourneyEvent] {
-        var start = happened(
+        var start = journeyEvent(
             .customerStartEvent, at: state.began, ("mediaType", work.media.description),
             ("direction", work.isOutbound ? "outbound" : "inbound"))
         if work.isUnverified { start.markUnverified() }
         guard let agent = work.outboundBy else { return [start] }
-        return [happened(.outboundInitEvent, at: state.began, ("agent", agent.key)), start]
+        return [journeyEvent(.outboundInitEvent, at: state.began, ("agent", agent.key)), start]
     }
 
     private func waits(in queue: QueueID, since time: Instant) -> JourneyEvent {
-        happened(.acdStartEvent, at: time, ("queue", queue.key))
+        journeyEvent(.acdStartEvent, at: time, ("queue", queue.key))
     }
 
     /// The end of a ticket's wait, and who has talked with the customer under it.
@@ -113,29 +115,31 @@ extension ConversationTurn {
             }
             let agent = ("agent", segment.agent.key)
             return [
-                happened(.userStartEvent, at: connected, agent),
-                happened(.userEndEvent, at: segment.ended ?? end, agent),
+                journeyEvent(.userStartEvent, at: connected, agent),
+                journeyEvent(.userEndEvent, at: segment.ended ?? end, agent),
             ]
         }
-        return [happened(.acdEndEvent, at: talks.first?.time ?? end, ("queue", queue.key))] + talks
+        return [journeyEvent(.acdEndEvent, at: talks.first?.time ?? end, ("queue", queue.key))] + talks
     }
 
     /// Told when it is over, at the time at which it began.
     private func afterWork(_ segment: Segment) -> [JourneyEvent] {
         guard segment.state == .wrapUp, let began = segment.ended else { return [] }
         let seconds = max(0, (context.now - began).milliseconds / 1_000)
-        return [happened(.afterCallWorkEvent, at: began, ("agent", segment.agent.key), ("seconds", "\(seconds)"))]
+        return [journeyEvent(.afterCallWorkEvent, at: began, ("agent", segment.agent.key), ("seconds", "\(seconds)"))]
     }
 
     private func wrappedUp(_ segment: Segment, _ code: String?, at time: Instant) -> [JourneyEvent] {
-        code.map { [happened(.wrapUpEvent, at: time, ("agent", segment.agent.key), ("code", $0))] } ?? []
+        code.map { [journeyEvent(.wrapUpEvent, at: time, ("agent", segment.agent.key), ("code", $0))] } ?? []
     }
 
     private func ended(_ reason: EndReason, at time: Instant) -> JourneyEvent {
-        happened(.customerEndEvent, at: time, ("endReason", reason.description))
+        journeyEvent(.customerEndEvent, at: time, ("endReason", reason.description))
     }
 
-    private func happened(_ kind: JourneyEvent.Kind, at time: Instant, _ words: (String, String)...) -> JourneyEvent {
-        JourneyEvent(kind.rawValue, at: time, of: state.id, words.map { Attribute($0.0, $0.1) })
+    private func journeyEvent(
+        _ kind: JourneyEvent.Kind, at time: Instant, _ attributes: (String, String)...
+    ) -> JourneyEvent {
+        JourneyEvent(kind.rawValue, at: time, of: state.id, attributes.map { Attribute($0.0, $0.1) })
     }
 }

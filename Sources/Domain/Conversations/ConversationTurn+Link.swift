@@ -6,7 +6,7 @@ extension ConversationTurn {
     mutating func link(to customer: CustomerID, isVerified: Bool) -> ConversationReply {
         guard let work = state.work else { return .unknown }
         let current = work.identification.customer
-        guard !state.isForgotten, current == nil || current == customer, isVerified || !work.ignoresClaims else {
+        guard !state.isErased, current == nil || current == customer, isVerified || !work.ignoresClaims else {
             return take(.view)
         }
         setVerification(isUnverified: !isVerified)
@@ -51,6 +51,6 @@ extension ConversationTurn {
     /// Offers name the customer, so the queue needs the change.
     private mutating func updateTicket() {
         guard let work = state.work, state.isWaiting else { return }
-        tellQueue(.change(state.ticket, work.routing))
+        sendToQueue(.change(state.ticket, work.routing))
     }
 }

@@ -5,7 +5,7 @@ extension ConversationTurn {
     mutating func post(_ content: MessageContent) -> ConversationReply {
         guard let work = state.work else { return .unknown }
         // On its way out nobody would read it, unless its thread goes on behind the end.
-        guard state.isOpen, state.wish == nil || state.next != nil else { return .alreadyEnded }
+        guard state.isOpen, state.requestedEnd == nil || state.next != nil else { return .alreadyEnded }
         // A call in self-service has a transcript of its prompts and inputs.
         guard work.media.isWritten || state.isLeased else { return .notWritten }
         if let agent = content.sender.agent, !state.hasCustomer(agent) { return .notOwner }
@@ -43,7 +43,7 @@ extension ConversationTurn {
 
     /// Messages of a backup: only those that it had counted when it came back. Later numbers may have been given again since.
     /// - Returns: its view where there is none of these.
-    mutating func putAside(_ items: [Archived]) -> ConversationReply {
+    mutating func restoreMessages(_ items: [Archived]) -> ConversationReply {
         guard let transcript = state.transcript else { return .unknown }
         var inherited: [Archived] = []
         for item in items {
@@ -59,7 +59,7 @@ extension ConversationTurn {
 extension ConversationState {
     /// Whether the customer hears this agent: not one who is consulted, listens or coaches.
     fileprivate func hasCustomer(_ agent: AgentID) -> Bool {
-        guard wish == nil else { return false }
+        guard requestedEnd == nil else { return false }
         return owner?.agent == agent
             || participants.contains { $0.role == .conference && $0.talks && $0.agent == agent }
     }

@@ -2,42 +2,44 @@ internal import Primitives
 
 /// Agents who take part in a contact beside its owner, and supervisors who listen (routing-semantics 7).
 extension ConversationTurn {
-    mutating func join(_ asked: Participation, by agent: AgentID?) -> ConversationReply {
+    mutating func join(_ request: Participation, by agent: AgentID?) -> ConversationReply {
         guard let work = state.work else { return .unknown }
-        guard state.isOpen, state.wish == nil else { return .alreadyEnded }
+        guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
         guard let owner = state.owner else { return .notConnected }
         if let agent, agent != owner.agent { return .notOwner }
         guard !state.isLeaving else { return .leaving }
         guard !state.isDialing else { return .dialing }
-        if asked.role.isSilent { return listen(asked) }
+        if request.role.isSilent { return listen(request) }
         if let consult = state.consult, !consult.isLeaving {
-            guard consult.talks, consult.agent == asked.agent else { return .consulting }
+            guard consult.talks, consult.agent == request.agent else { return .consulting }
             return merge(consult)
         }
-        guard asked.agent != owner.agent else { return .alreadyConnected }
-        if state.takesPart(asked.agent) { return .done }
+        guard request.agent != owner.agent else { return .alreadyConnected }
+        if state.takesPart(request.agent) { return .done }
         guard owner.handling == .active else { return .handledOtherwise(owner.handling) }
         guard state.participants.count < ProtocolLimits.participants else { return .crowded }
-        guard asked.isFree else { return .agentOffQueue }
-        invite(Assignment(asked.agent, asked.isOwn ? .own : .offered), as: .conference, in: state.line, work.routing)
+        guard request.isFree else { return .agentOffQueue }
+        invite(
+            Assignment(request.agent, request.isOwn ? .own : .offered), as: .conference, in: state.currentQueue,
+            work.routing)
         return .done
     }
 
     /// Customer, owner and whom it consulted talk with each other.
     private mutating func merge(_ consult: Participant) -> ConversationReply {
         log(.merged(consult.ticket))
-        takeBack()
+        resumeIfHeld()
         notice("conversation.joined", [.init("agent", .text(consult.agent?.key ?? ""))])
         return .done
     }
 
     /// A supervisor listens: no queue and no agent has anything to do with it.
-    private mutating func listen(_ asked: Participation) -> ConversationReply {
+    private mutating func listen(_ request: Participation) -> ConversationReply {
         let listening = state.segments.filter { $0.role.isSilent && $0.state == .connected }
-        guard !listening.contains(where: { $0.agent == asked.agent && $0.role == asked.role }) else { return .done }
+        guard !listening.contains(where: { $0.agent == request.agent && $0.role == request.role }) else { return .done }
         guard listening.count < ProtocolLimits.participants else { return .crowded }
-        log(.listened(state.lastTicket + 1, asked.role, asked.agent))
-        notice("conversation.\(asked.role)Began", [.init("agent", .text(asked.agent.key))])
+        log(.listened(state.lastTicket + 1, request.role, request.agent))
+        notice("conversation.\(request.role)Began", [.init("agent", .text(request.agent.key))])
         return .done
     }
 
@@ -59,19 +61,19 @@ extension ConversationTurn {
     /// - Parameter agent: who asks: itself, or the owner.
     mutating func leave(_ id: SegmentID, by agent: AgentID?) -> ConversationReply {
         guard state.work != nil, id.ticket.conversation == state.id else { return .unknown }
-        guard state.isOpen, state.wish == nil else { return .alreadyEnded }
+        guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
         if let segment = state.segments.first(where: { $0.id == id }), segment.ended != nil || segment.role.isSilent {
             return stopListening(segment, by: agent)
         }
         let isGoing = id.ticket == state.ticket && state.pending?.kind == .transfer
         if isGoing, state.pending?.destination == nil { return .done }
         guard !state.isLeaving else { return .leaving }
-        if id.ticket == state.ticket { return letGo(by: agent) }
+        if id.ticket == state.ticket { return leaveAsOwner(by: agent) }
         guard let participant = state.participant(id.ticket) else { return .unknownSegment }
         if let agent, agent != state.owner?.agent, agent != participant.agent { return .notOwner }
         // Who has talked with the customer may owe a code; who was only asked does not.
         dismiss(participant, participant.role == .conference && participant.talks ? .end : .callOff)
-        if participant.role == .consult { takeBack() }
+        if participant.role == .consult { resumeIfHeld() }
         return .done
     }
 
@@ -85,7 +87,7 @@ extension ConversationTurn {
     }
 
     /// The owner leaves the customer to those who are there.
-    private mutating func letGo(by agent: AgentID?) -> ConversationReply {
+    private mutating func leaveAsOwner(by agent: AgentID?) -> ConversationReply {
         guard let owner = state.owner else { return .notConnected }
         if let agent, agent != owner.agent { return .notOwner }
         guard state.consult?.isLeaving ?? true else { return .consulting }
@@ -104,11 +106,11 @@ extension ConversationTurn {
     mutating func dismissAll(_ kind: WithdrawKind) { for one in state.participants { dismiss(one, kind) } }
 
     /// Somebody takes part no longer, or never did: whom the owner consulted leaves it with the customer.
-    mutating func over(_ participant: Participant, _ attempts: [FinishedAttempt]) {
+    mutating func participantLeft(_ participant: Participant, _ attempts: [FinishedAttempt]) {
         log(.withdrawn(Ticket(state.id, participant.ticket), triedDirect: false, attempts: attempts))
         notice(participant.role == .consult ? "conversation.consultEnded" : "conversation.left", [])
         guard participant.role == .consult, !participant.isLeaving, state.isOpen, !state.isLeaving else { return }
-        takeBack()
+        resumeIfHeld()
     }
 }
 

@@ -8,7 +8,7 @@ extension ConversationTurn {
     ) -> ConversationReply {
         guard let work = state.work else { return .unknown }
         if state.added.contains(where: { $0.id == id }) { return .done }
-        guard state.isOpen, state.wish == nil else { return .alreadyEnded }
+        guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
         guard let owner = state.owner else { return .notConnected }
         if let agent, agent != owner.agent { return .notOwner }
         guard !state.isLeaving else { return .leaving }
@@ -30,7 +30,7 @@ extension ConversationTurn {
     }
 
     /// Whose it turns out to be, theirs is what was added: that has its attributes, and is to be forgotten with it.
-    mutating func tellAdded(since before: ConversationState) {
+    mutating func linkAddedInteractions(since before: ConversationState) {
         guard !before.added.isEmpty, let work = state.work, let customer = work.identification.customer,
             before.work?.identification.customer == nil || before.work?.isUnverified != work.isUnverified
         else { return }

@@ -6,13 +6,13 @@ extension ConversationTurn {
     package mutating func reroute(_ routing: RoutingRequest) {
         guard routing != state.work?.routing else { return }
         log(.rerouted(routing))
-        if state.isWaiting { tellQueue(.change(state.ticket, routing)) }
+        if state.isWaiting { sendToQueue(.change(state.ticket, routing)) }
     }
 
     /// Withdraws the ticket, also from its agent, and sets the queue of the next one. An accept in flight wins.
     package mutating func shelve(for queue: QueueID) {
         if state.isShelved {
-            if queue != state.line { log(.shelved(queue)) }
+            if queue != state.currentQueue { log(.shelved(queue)) }
         } else if let pending = state.pending {
             guard let old = pending.destination, old.queue != queue else { return }
             log(.withdrawalAsked(pending.kind, Destination(queue, keepsAge: old.keepsAge, leaver: old.leaver)))
@@ -30,7 +30,7 @@ extension ConversationState {
     /// Its ticket is waiting or being offered, and is not being withdrawn.
     package var isWaiting: Bool { hasTicket && owner == nil && !isLeaving }
     /// It is open, and its end has not been requested.
-    package var isActive: Bool { isOpen && wish == nil }
+    package var isActive: Bool { isOpen && requestedEnd == nil }
     /// The queue of the next ticket.
-    package var nextQueue: QueueID { pending?.destination?.queue ?? line }
+    package var nextQueue: QueueID { pending?.destination?.queue ?? currentQueue }
 }

@@ -10,13 +10,13 @@ extension ConversationTurn {
         guard isInTime, before.isOfSameCustomer(as: next) else { return .alreadyEnded }
         if state.ended != nil {
             reopen(with: next)
-        } else if state.wish != nil {
+        } else if state.requestedEnd != nil {
             // Nobody will read it in the interaction that is on its way out.
             if state.next == nil { log(.followed(next)) }
         } else if before.identification.customer == nil, let customer = next.identification.customer {
             link(to: customer, isVerified: !next.isUnverified)
         }
-        return .located(state.ticket, state.line)
+        return .located(state.ticket, state.currentQueue)
     }
 
     mutating func reopen(with next: NewConversation) {

@@ -11,11 +11,11 @@ extension ConversationTurn {
         else { return .unknownSegment }
         if let agent, segment.agent != agent { return .notOwner }
         guard segment.state != .connected else { return .segmentOpen }
-        log(.wrapUpSet(id, code: code, notes: state.isForgotten ? "" : notes, byDefault: false))
+        log(.wrapUpSet(id, code: code, notes: state.isErased ? "" : notes, byDefault: false))
         // The agent tells the queue, with what the work took; of a code that nobody waits for, or another one, we do.
-        if !segment.awaitsCode { tellCode(code, of: segment, insteadOf: segment.code) }
+        if !segment.awaitsCode { reportCode(code, of: segment, insteadOf: segment.code) }
         // To the agent a code says that a contact has ended, and it may overtake the queue's word that there was none.
-        if !joinedNobody(segment) {
+        if !neverReachedCustomer(segment) {
             outgoing.append(
                 .logged(AgentCommand.wrappedUp(id.ticket, attempt: id.attempt, code: code), to: segment.agent.key))
         }
@@ -29,7 +29,7 @@ extension ConversationTurn {
     }
 
     /// Whether an accepted offer came to nothing: its connection failed, or its customer was called in vain.
-    private func joinedNobody(_ segment: Segment) -> Bool {
+    private func neverReachedCustomer(_ segment: Segment) -> Bool {
         guard segment.role == .owner else { return false }
         let calls = state.work?.callback?.attempts ?? []
         return segment.state == .withdrawn
@@ -59,12 +59,12 @@ extension ConversationTurn {
     mutating func wrapUpTimedOut(_ id: SegmentID, _ code: String?) {
         guard let segment = state.segments.first(where: { $0.id == id }) else { return }
         // Somebody gave one at the same moment, and the queue was told the other.
-        if let given = segment.code { return tellCode(given, of: segment, insteadOf: code) }
+        if let given = segment.code { return reportCode(given, of: segment, insteadOf: code) }
         guard code != nil || segment.owesCode else { return }
         log(.wrapUpSet(id, code: code, notes: "", byDefault: true))
     }
 
-    private mutating func tellCode(_ code: String, of segment: Segment, insteadOf before: String?) {
+    private mutating func reportCode(_ code: String, of segment: Segment, insteadOf before: String?) {
         guard code != before, let media = state.countedMedia(of: segment) else { return }
         let talk = (segment.ended ?? context.now) - (segment.connected ?? context.now)
         let work = HandledWork(media, ContactTimes(talk: talk), code: code)

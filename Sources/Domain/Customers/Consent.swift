@@ -38,8 +38,12 @@ extension [Consent] {
     /// So a system that is late with an old permission never undoes a withdrawal.
     public func joined(with others: [Consent]) -> [Consent] {
         others.reduce(into: self) { all, other in
-            guard let place = all.firstIndex(where: { $0.purpose == other.purpose }) else { return all.append(other) }
-            if other.time > all[place].time || other.time == all[place].time && !other.isGranted { all[place] = other }
+            guard let position = all.firstIndex(where: { $0.purpose == other.purpose }) else {
+                return all.append(other)
+            }
+            if other.time > all[position].time || other.time == all[position].time && !other.isGranted {
+                all[position] = other
+            }
         }
         .sorted { $0.purpose < $1.purpose }
     }

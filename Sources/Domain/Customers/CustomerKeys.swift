@@ -42,7 +42,7 @@ public struct CustomerKeys: EntityMessage, Equatable {
     }
 
     /// The end of the term whose key is missing for such an event; nil where it needs none, or has it, or there is no room.
-    public func lackingEnd(from time: Instant, until: Instant?) -> Instant? {
+    public func missingTermEnd(from time: Instant, until: Instant?) -> Instant? {
         guard let end = end(from: time, until: until), terms.count < Self.termLimit else { return nil }
         return terms.contains { $0.end == end } ? nil : end
     }

@@ -6,7 +6,7 @@ extension CustomerState {
         guard created != nil else { return .unknown }
         var bare = self
         // What is kept only for some time is in the journey, sealed with a key that goes.
-        bare.history.forgetTerms()
+        bare.history.removeExpiringEvents()
         var writer = ByteWriter()
         bare.encodeState(into: &writer)
         return .copy(writer.bytes)
@@ -27,11 +27,11 @@ extension CustomerState {
             state.created != nil, state.revision < .max / 2
         else { return nil }
         // Conversations that come back tell of themselves.
-        state.history.forgetOpen()
+        state.history.clearOpen()
         return state
     }
 
-    func putAside(_ items: [Archived]) -> Decision<CustomerState> {
+    func restoreJourney(_ items: [Archived]) -> Decision<CustomerState> {
         let areEvents = items.allSatisfy { (try? JourneyEvent(archived: $0.content)) != nil }
         guard created != nil, areEvents else { return Decision(.unknown) }
         return Decision(.done, archived: items)

@@ -15,15 +15,15 @@ extension CustomerState {
             } else if merged.count == Self.mergedLimit, !merged.contains(other) { .crowded } else { nil }
         // The other one may believe itself merged, of a life of this one that was lost.
         if let refusal { return Decision(refusal, outgoing: [.logged(CustomerCommand.leave(id), to: other.key)]) }
-        return tell(CustomerCommand.join(id), to: other, merged.contains(other) ? [] : [.merged(other)])
+        return send(CustomerCommand.join(id), to: other, merged.contains(other) ? [] : [.merged(other)])
     }
 
     func unmerge(_ other: CustomerID) -> Decision<CustomerState> {
         guard created != nil else { return Decision(.unknown) }
-        return tell(CustomerCommand.leave(id), to: other, merged.contains(other) ? [.unmerged(other)] : [])
+        return send(CustomerCommand.leave(id), to: other, merged.contains(other) ? [.unmerged(other)] : [])
     }
 
-    private func tell(
+    private func send(
         _ command: CustomerCommand, to other: CustomerID, _ events: [CustomerEvent]
     ) -> Decision<CustomerState> {
         var after = self
@@ -40,13 +40,13 @@ extension CustomerState {
     }
 
     /// Who is forgotten leaves nobody behind who believes to be one with it.
-    func leaving() -> [Outgoing] {
+    func unmergeMessages() -> [Outgoing] {
         merged.map { .logged(CustomerCommand.leave(id), to: $0.key) }
             + [primary].compactMap(\.self).map { .logged(CustomerCommand.unmerge(id), to: $0.key) }
     }
 
     /// What those of a lost shard have forgotten.
-    func mergesAgain(after shard: ShardID, of shardCount: UInt32) -> [Outgoing] {
+    func mergeResends(after shard: ShardID, of shardCount: UInt32) -> [Outgoing] {
         let isLost = { (other: CustomerID) in other.entity.shard(of: shardCount) == shard }
         let joins = merged.filter(isLost).map { Outgoing.logged(CustomerCommand.join(id), to: $0.key) }
         return joins

@@ -51,8 +51,8 @@ public struct CustomerState: Entity, Equatable {
         switch command {
         case .view: return Decision(created == nil ? .unknown : .view(CustomerView(self)))
         case .met(let identifier):
-            let isNews = !identifiers.contains(identifier) && identifiers.count < Self.identifierLimit
-            return Decision(.done, events: isNews ? [.met(identifier)] : [])
+            let isChange = !identifiers.contains(identifier) && identifiers.count < Self.identifierLimit
+            return Decision(.done, events: isChange ? [.met(identifier)] : [])
         case .create(let profile, let identifiers):
             return created == nil ? change(profile, identifiers, in: context) : Decision(.view(CustomerView(self)))
         case .change(let revision, let profile, let identifiers):
@@ -71,23 +71,23 @@ public struct CustomerState: Entity, Equatable {
             return Decision(.done, events: isOver ? [.timePassed] : [])
         case .erase:
             guard created != nil else { return Decision(.unknown) }
-            let told = identifiers.map { Outgoing.logged(IdentifierCommand.letGo(id), to: $0.description) }
-            return Decision(.done, events: [.erased], outgoing: told + leaving(), erasesCachedReplies: true)
+            let messages = identifiers.map { Outgoing.logged(IdentifierCommand.letGo(id), to: $0.description) }
+            return Decision(.done, events: [.erased], outgoing: messages + unmergeMessages(), erasesCachedReplies: true)
         case .recovered(let shard):
             let lost = history.open.filter { $0.entity.shard(of: context.shardCount) == shard }
             // Those of a lost shard have forgotten whose they are.
-            let told = identifiers.filter { $0.entity.shard(of: context.shardCount) == shard }
+            let orphaned = identifiers.filter { $0.entity.shard(of: context.shardCount) == shard }
             return Decision(
                 .done, events: lost.map { .told([], .lost($0)) },
-                outgoing: told.map { .logged(IdentifierCommand.hold(id), to: $0.description) }
-                    + mergesAgain(after: shard, of: context.shardCount))
+                outgoing: orphaned.map { .logged(IdentifierCommand.hold(id), to: $0.description) }
+                    + mergeResends(after: shard, of: context.shardCount))
         case .merge(let other): return merge(other)
         case .unmerge(let other): return unmerge(other)
         case .join(let primary): return join(primary)
         case .leave(let primary): return Decision(.done, events: self.primary == primary ? [.joined(nil)] : [])
         case .copy: return Decision(copy)
         case .restore(let state): return restore(state)
-        case .putAside(let items): return putAside(items)
+        case .putAside(let items): return restoreJourney(items)
         }
     }
 
@@ -102,15 +102,16 @@ public struct CustomerState: Entity, Equatable {
         _ profile: CustomerProfile, _ identifiers: [CustomerIdentifier], in context: DecisionContext
     ) -> Decision<CustomerState> {
         var after = self
-        let news = update(to: profile, identifiers, at: context.now)
-        let events: [CustomerEvent] = [.changed(profile, identifiers)] + news.map { .told([$0], nil) }
+        let entries = update(to: profile, identifiers, at: context.now)
+        let events: [CustomerEvent] = [.changed(profile, identifiers)] + entries.map { .told([$0], nil) }
         for event in events { after.apply(event, at: context.now) }
         let (before, next) = (Set(self.identifiers), Set(identifiers))
-        let told = identifiers.filter { !before.contains($0) }.map { (IdentifierCommand.hold(id), $0) }
-        let left = self.identifiers.filter { !next.contains($0) }.map { (IdentifierCommand.letGo(id), $0) }
+        let added = identifiers.filter { !before.contains($0) }.map { (IdentifierCommand.hold(id), $0) }
+        let removed = self.identifiers.filter { !next.contains($0) }.map { (IdentifierCommand.letGo(id), $0) }
         return Decision(
             .view(CustomerView(after)), events: events, after: after,
-            outgoing: (told + left).map { .logged($0.0, to: $0.1.description) }, archived: news.map { $0.archived() })
+            outgoing: (added + removed).map { .logged($0.0, to: $0.1.description) },
+            archived: entries.map { $0.archived() })
     }
 
     /// What the journey hears of a change: which parts, never what they say, since it is not sealed.

@@ -36,7 +36,7 @@ public struct DataKeysState: Entity, Equatable {
         case .view: break
         case .make(let time, let until):
             if isGone { log(.made(CustomerKeys(lasting: context.sealer.newKey()))) }
-            if let end = after.keys.lackingEnd(from: time, until: until), end > context.now {
+            if let end = after.keys.missingTermEnd(from: time, until: until), end > context.now {
                 log(.termBegun(context.sealer.newKey(), until: end))
             }
         case .restore(let keys): if isGone, keys.canSeal { log(.made(keys)) }

@@ -202,11 +202,11 @@ public struct ErasureState: Entity, Equatable {
             last += 1
             erasures.append(Erasure(last, customers, at: time))
         case .noted(let number, let stage, let open):
-            guard let place = erasures.firstIndex(where: { $0.number == number }) else { return }
+            guard let position = erasures.firstIndex(where: { $0.number == number }) else { return }
             // Not by the wish: until purging begins, more conversations may turn out to be theirs.
-            let isInBackups = erasures[place].step > backedUp ?? .max
-            begin(stage == .done && isInBackups ? .awaitingBackup : stage, at: place, time)
-            erasures[place].openConversations = open
+            let isInBackups = erasures[position].step > backedUp ?? .max
+            begin(stage == .done && isInBackups ? .awaitingBackup : stage, at: position, time)
+            erasures[position].openConversations = open
             for index in participants.indices where stage == .done { participants[index].unconfirmed.append(number) }
         case .registered(let id, let owner): participants.append(ErasureParticipant(id: id, owner: owner))
         case .unregistered(let id):
@@ -215,8 +215,8 @@ public struct ErasureState: Entity, Equatable {
         case .confirmed(let number, let id): release([number], from: id, at: time)
         case .backedUp(let number):
             backedUp = number
-            for place in erasures.indices where erasures[place].stage == .awaitingBackup {
-                if erasures[place].step <= number { begin(.done, at: place, time) }
+            for position in erasures.indices where erasures[position].stage == .awaitingBackup {
+                if erasures[position].step <= number { begin(.done, at: position, time) }
             }
         case .retained(let number, let customer, let identifiers):
             retained.append(RetainedIdentifiers(erasure: number, customer: customer, identifiers: identifiers))
@@ -259,10 +259,10 @@ public struct ErasureState: Entity, Equatable {
         for index in erasures.indices where released.contains(erasures[index].number) { erasures[index].changed = time }
     }
 
-    private mutating func begin(_ stage: Erasure.Stage, at place: Int, _ time: Instant) {
-        guard erasures[place].stage != stage else { return }
+    private mutating func begin(_ stage: Erasure.Stage, at position: Int, _ time: Instant) {
+        guard erasures[position].stage != stage else { return }
         last += 1
-        (erasures[place].stage, erasures[place].changed, erasures[place].step) = (stage, time, last)
+        (erasures[position].stage, erasures[position].changed, erasures[position].step) = (stage, time, last)
     }
 
     public func encodeState(into writer: inout ByteWriter) {

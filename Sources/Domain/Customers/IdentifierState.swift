@@ -52,8 +52,8 @@ public struct IdentifierState: Entity, Equatable {
             return Decision(reply, events: holders.contains(customer) ? [.letGo(customer)] : [])
         case .mentions: return Decision(IdentifierReply(holders, mentions: mentions))
         case .mention(let conversation, let stands):
-            let isNews = mentions.contains(conversation) != stands
-            return Decision(reply, events: isNews ? [.mentioned(conversation, stands: stands)] : [])
+            let isChange = mentions.contains(conversation) != stands
+            return Decision(reply, events: isChange ? [.mentioned(conversation, stands: stands)] : [])
         case .recovered(let shard):
             // Customers of a lost shard are gone; who comes next is a new one.
             let lost = holders.filter { $0.entity.shard(of: context.shardCount) == shard }

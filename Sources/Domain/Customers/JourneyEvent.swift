@@ -187,8 +187,8 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
 
     public init() {}
 
-    mutating func take(_ news: [JourneyEvent], _ step: ContactStep?, at time: Instant) {
-        events = Array((events + news).sorted { $0.time < $1.time }.suffix(Self.eventCount))
+    mutating func take(_ entries: [JourneyEvent], _ step: ContactStep?, at time: Instant) {
+        events = Array((events + entries).sorted { $0.time < $1.time }.suffix(Self.eventCount))
         switch step {
         case .began(let conversation, let treatment):
             open = open.suffix(Self.contactLimit - 1) + [conversation]
@@ -225,8 +225,8 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
         events = events.map { $0.opened(with: keys, by: sealer) }
     }
 
-    mutating func forgetOpen() { open = [] }
-    mutating func forgetTerms() { events.removeAll { $0.until != nil } }
+    mutating func clearOpen() { open = [] }
+    mutating func removeExpiringEvents() { events.removeAll { $0.until != nil } }
 
     func joined(with other: RecentHistory) -> RecentHistory {
         var whole = self

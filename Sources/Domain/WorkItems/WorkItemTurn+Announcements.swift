@@ -60,7 +60,7 @@ extension WorkItemTurn {
         compare("status", old.progress.status, progress.status)
         if hasSetPriority { names.append("priority") }
         compare("skills", was.work?.routing.skills, now.work?.routing.skills)
-        compare("queue", was.line, now.line)
+        compare("queue", was.currentQueue, now.currentQueue)
         compare("workbin", old.progress.workbin, progress.workbin)
         compare("assignee", was.owner?.agent, now.owner?.agent)
         if reservedFor != nil { names.append("reservedFor") }
@@ -100,7 +100,7 @@ extension WorkItemTurn {
         let (conversation, details, progress) = (conversation, item.details, progress)
         add("worktype", text: details.worktype)
         fields.append(.number("version", progress.version))
-        add("queue", text: conversation.line.key)
+        add("queue", text: conversation.currentQueue.key)
         add("workbin", text: progress.workbin)
         add("status", text: progress.status.name)
         add("statusCategory", text: progress.status.category.rawValue)

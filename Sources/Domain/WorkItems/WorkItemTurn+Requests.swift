@@ -9,7 +9,7 @@ extension WorkItemTurn {
         setFields(change)
         setStatusAndPlan(change)
         if let reason = change.end ?? (progress.status.category == .closed ? .completed : nil) {
-            inner.wishEnd(reason)
+            inner.requestEnd(reason)
             return nil
         }
         if let handling = change.handling {
@@ -62,7 +62,7 @@ extension WorkItemTurn {
         guard releases || queue != conversation.nextQueue || workbin != progress.workbin else { return nil }
         if conversation.owner != nil {
             guard change.releasesAgent else { return .alreadyConnected }
-            if let hindrance = inner.hindrance(for: nil) { return hindrance }
+            if let refusal = inner.transferRefusal(for: nil) { return refusal }
         }
         progress.workbin = workbin
         dropClaim()
@@ -79,11 +79,11 @@ extension WorkItemTurn {
         }
         guard progress.pausedAt == nil else { return .paused }
         guard !hasPassed(progress.plan.expirationDate) else { return .refused(.alreadyEnded) }
-        if conversation.owner != nil, let hindrance = inner.hindrance(for: nil) { return .refused(hindrance) }
-        let isInLine = conversation.isWaiting && progress.claim == nil
-        if isInLine, assignment.approach != .offered { return .queued(conversation.ticket, conversation.line) }
+        if conversation.owner != nil, let refusal = inner.transferRefusal(for: nil) { return .refused(refusal) }
+        let isQueued = conversation.isWaiting && progress.claim == nil
+        if isQueued, assignment.approach != .offered { return .queued(conversation.ticket, conversation.currentQueue) }
         dropClaim()
-        if !isInLine { inner.shelve(for: conversation.nextQueue) }
+        if !isQueued { inner.shelve(for: conversation.nextQueue) }
         if assignment.approach == .offered, progress.workbin == nil {
             reroute(ConversationChange(agent: assignment.agent))
         } else {

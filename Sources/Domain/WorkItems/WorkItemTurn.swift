@@ -36,7 +36,7 @@ struct WorkItemTurn {
         author = new.by
         _ = inner.take(.create(new.work))
         if new.isPaused || new.status.category == .waiting { progress.plan.pause(at: context.now) }
-        if new.status.category == .closed { inner.wishEnd(.completed) }
+        if new.status.category == .closed { inner.requestEnd(.completed) }
         reconcile()
         return finish(announcing: [creation] + fired + ending) { .created($0, isNew: true) }
     }
@@ -92,14 +92,14 @@ struct WorkItemTurn {
         if progress.status.category != .closed {
             progress.status = WorkItemStatus(item.details.closedStatus, category: .closed)
         }
-        if conversation.isForgotten { (item.details.description, item.details.links) = (nil, []) }
+        if conversation.isErased { (item.details.description, item.details.links) = (nil, []) }
     }
 
     private mutating func reconcileShelved() {
         if progress.isClaimSent || progress.pausedAt != nil { dropClaim() }
         if hasPassed(progress.plan.expirationDate) {
             progress.expiredAt = progress.expiredAt ?? context.now
-            return inner.wishEnd(.expired)
+            return inner.requestEnd(.expired)
         }
         if progress.claim == nil { escalate() }
         reprioritise(recalling: nil)
@@ -111,7 +111,7 @@ struct WorkItemTurn {
     private mutating func reconcileWaiting() {
         let isMisplaced = !progress.isClaimSent && (progress.workbin != nil || progress.claim != nil)
         if isMisplaced || progress.pausedAt != nil || hasPassed(progress.plan.expirationDate) {
-            return inner.shelve(for: conversation.line)
+            return inner.shelve(for: conversation.currentQueue)
         }
         // The ticket of a claim closes by itself if it is not accepted.
         let isDue = progress.claim == nil && hasPassed(progress.plan.nextEscalation)

@@ -62,8 +62,8 @@ public struct AssembledNode: Sendable {
         let transport = makeTransport(node, entityLoops, controlLoop)
         credentials.links.observe { transport.replaceContext($0.context) }
         node.start(transport: transport)
-        let follower = CentreFollower(node: node, zones: { TimeZones.offsets(of: $0) })
-        follower.start()
+        let configurationCache = ConfigurationCache(node: node, zones: { TimeZones.offsets(of: $0) })
+        configurationCache.start()
         let port = try await linkAddress.bind { try await transport.start() }
         logger.info(
             "node started",
@@ -77,7 +77,7 @@ public struct AssembledNode: Sendable {
         }
         let check = FounderCheck(
             configuration: configuration, credentials: credentials, storage: storage, node: node, logger: logger)
-        await waitUntilReady(NodeReadiness(node, follower))
+        await waitUntilReady(NodeReadiness(node, configurationCache))
         let unasked = try await check.ask(check.others, every: .milliseconds(200), for: .seconds(5), controlLoop)
         let founders = Task { try await check.ask(unasked, every: .seconds(2), for: nil, controlLoop) }
         let system = TandemSystem(node: node)
@@ -93,7 +93,7 @@ public struct AssembledNode: Sendable {
                 zones: { TimeZones.offsets(of: $0) }
             )
             .applying(configuration.api.policy, logsSampledTraces: configuration.api.logsSampledTraces),
-            system: system, follower: follower,
+            system: system, configurationCache: configurationCache,
             tokens: credentials.verifier, group: entityLoops,
             executor: { CallerExecutor(loop: NIOEntityLoop($0)) }, logger: logger,
             beforeClosing: { [drain = Drain(node: node, logger: logger)] in await drain.run() })

@@ -47,8 +47,8 @@ struct TestServer: Sendable {
         let system = TandemSystem(node: node)
         node.start(transport: transport)
         defer { node.stop() }
-        let follower = CentreFollower(node: node, zones: { TimeZones.offsets(of: $0) })
-        follower.start()
+        let configurationCache = ConfigurationCache(node: node, zones: { TimeZones.offsets(of: $0) })
+        configurationCache.start()
         guard let key else { throw TestFailure("no token key") }
         var logger = Logger(label: "test") { _ in log ?? SwiftLogNoOpLogHandler() }
         logger.logLevel = log == nil ? .critical : .info
@@ -59,7 +59,7 @@ struct TestServer: Sendable {
         own.requestLimit = requestLimit
         let server = APIServer(
             own, system: system,
-            follower: follower,
+            configurationCache: configurationCache,
             tokens: try TokenVerifier(keySet: try key.publicKeySet()), group: group,
             executor: { CallerExecutor(loop: NIOEntityLoop($0)) }, logger: logger,
             listening: { portSource.yield($0?.port ?? 0) }, beforeClosing: beforeClosing)

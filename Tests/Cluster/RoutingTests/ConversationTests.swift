@@ -65,7 +65,7 @@ import Testing
         #expect(said.enqueued?.entry.ticket == Ticket("c1", 2))
         #expect(said.enqueued?.entry.routing.priority == 3)
         #expect(said.enqueued?.entry.routing.skills == [SkillRequest(skill: "english")])
-        #expect(conversation.state.line == help)
+        #expect(conversation.state.currentQueue == help)
     }
 
     @Test func `who is sent on because the line has closed, or later, is not let go for it again`() {

@@ -262,7 +262,7 @@ import Testing
             }
             if let enqueued = said.enqueued {
                 issued.append(enqueued.entry.ticket.number)
-                #expect(QueueID(enqueued.queue) == conversation.state.line)
+                #expect(QueueID(enqueued.queue) == conversation.state.currentQueue)
             }
             #expect(said.withdrawals.count <= 1)
             #expect(said.withdrawals.isEmpty || !before.isLeaving || said.enqueued == nil)

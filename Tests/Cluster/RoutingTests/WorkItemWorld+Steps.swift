@@ -71,7 +71,7 @@ extension WorkItemWorld {
     var summary: String {
         let (conversation, progress) = (item.state.conversation, item.state.item?.progress)
         if let reason = conversation.endReason { return "\(reason) \(progress?.status.name ?? "")" }
-        var words = [tickets.isEmpty ? "shelved" : "waiting", conversation.line.key]
+        var words = [tickets.isEmpty ? "shelved" : "waiting", conversation.currentQueue.key]
         if let attempt = tickets.first?.attempt { words = ["alerting", attempt.agent.key] }
         if let owner = conversation.owner { words = [owner.handling.rawValue, owner.agent.key] }
         if let workbin = progress?.workbin { words.append(workbin) }

@@ -59,7 +59,7 @@ struct WorkItemWorld {
     /// Answers the offer that rings, if there is one.
     mutating func answer(accepting: Bool) throws {
         guard let queued = tickets.first, case .alerting(let attempt, _) = queued.state else { return }
-        let queue = item.state.conversation.line
+        let queue = item.state.conversation.currentQueue
         let offer = OfferID(queue: queue, ticket: queued.ticket, attempt: attempt.number, nonce: attempt.nonce)
         let answer: QueueCommand = accepting ? .acceptOffer(offer, attempt.agent) : .declineOffer(offer, attempt.agent)
         try send(answer, to: queue.key)

@@ -33,7 +33,7 @@ public struct ConversationCreator {
         _ request: ConversationRequest, mayRead: (ConversationView) -> Bool,
         build: (CentreState) throws -> NewConversation
     ) async throws -> (view: ConversationView, isNew: Bool) {
-        let id = request.id ?? ConversationID(NameForm.conversation.random(using: context.random))
+        let id = request.id ?? ConversationID(IDFormat.conversation.random(using: context.random))
         let conversation = system.conversation(id)
         var work = try await work(for: request, mayRead, build)
         work.thread = request.thread
@@ -87,7 +87,7 @@ public struct ConversationCreator {
         for request: ConversationRequest, _ mayRead: (ConversationView) -> Bool,
         _ build: (CentreState) throws -> NewConversation
     ) async throws -> NewConversation {
-        if let work = try? build(context.follower.current) { return work }
+        if let work = try? build(context.configurationCache.current) { return work }
         if let id = request.id, let existing = try await system.conversation(id).view(), mayRead(existing) {
             return existing.work
         }

@@ -34,6 +34,6 @@ public struct ConversationRequest: Sendable {
     }
 
     private func derive(_ namespace: String, _ name: String) -> ConversationID {
-        ConversationID(NameForm.conversation.derived(from: "\(namespace) \(client.utf8.count) \(client) \(name)"))
+        ConversationID(IDFormat.conversation.derived(from: "\(namespace) \(client.utf8.count) \(client) \(name)"))
     }
 }

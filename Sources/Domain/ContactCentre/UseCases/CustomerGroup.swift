@@ -16,13 +16,13 @@ public struct CustomerGroup: Sendable {
 
     /// Reads the group with one call for each member. Returns nil if the customer does not exist.
     /// - Parameters:
-    ///   - mayBeOld: whether this node's replicas, which can lag, may replace the calls.
+    ///   - allowsStale: whether this node's replicas, which can lag, may replace the calls.
     ///   - end: the deadline for all calls together.
     public init?(
-        of id: CustomerID, _ system: TandemSystem, mayBeOld: Bool = false, until end: Instant? = nil
+        of id: CustomerID, _ system: TandemSystem, allowsStale: Bool = false, until end: Instant? = nil
     ) async throws {
         func read(_ id: CustomerID) async throws -> CustomerView? {
-            if mayBeOld, let known = await system.node.replica(of: id.entity, as: CustomerState.self)?.view {
+            if allowsStale, let known = await system.node.replica(of: id.entity, as: CustomerState.self)?.view {
                 return known
             }
             return try await system.call(until: end) { try await system.customer(id).view() }

@@ -62,7 +62,7 @@ public struct CustomerResolver {
             needsLastAgent(work) || !centre.treatments.isEmpty || tables.lineTable(of: work) != nil
         {
             do {
-                known = try await CustomerGroup(of: customer, system, mayBeOld: true, until: deadline)?.whole
+                known = try await CustomerGroup(of: customer, system, allowsStale: true, until: deadline)?.whole
             } catch {
                 work.routing.isDegraded = true
             }
@@ -73,7 +73,7 @@ public struct CustomerResolver {
 
     /// Returns the cached configuration, or the current one if the work's service line is newer than the cache.
     private func configuration(for work: NewConversation) async -> CentreState {
-        let cached = context.follower.current
+        let cached = context.configurationCache.current
         guard let line = work.routing.line?.id, cached.serviceLines[line] == nil else { return cached }
         return (try? await system.call(until: deadline) { try await context.configuration.read() }) ?? cached
     }
@@ -138,7 +138,7 @@ public struct CustomerResolver {
 
     private func lookUpLocally(_ identifier: CustomerIdentifier) async throws -> Identification? {
         let holders = await system.node.replica(of: identifier.entity, as: IdentifierState.self)?.holders ?? []
-        return try await identification(of: holders, mayBeOld: true)
+        return try await identification(of: holders, allowsStale: true)
     }
 
     private func hasReplica(of identifier: CustomerIdentifier) -> Bool {
@@ -147,16 +147,16 @@ public struct CustomerResolver {
     }
 
     /// Treats several holders as one customer only if they are merged.
-    private func identification(of holders: [CustomerID], mayBeOld: Bool = false) async throws -> Identification? {
+    private func identification(of holders: [CustomerID], allowsStale: Bool = false) async throws -> Identification? {
         guard let first = holders.first else { return nil }
         guard holders.count > 1 else { return .known(first) }
-        let group = try await CustomerGroup(of: first, system, mayBeOld: mayBeOld, until: deadline)
+        let group = try await CustomerGroup(of: first, system, allowsStale: allowsStale, until: deadline)
         return Set(holders).isSubset(of: group?.members.map(\.id) ?? []) ? .known(first) : .ambiguous
     }
 
     /// Claims the free identifiers for a new customer, unless another customer holds the first one.
     private func claim(_ identifiers: [CustomerIdentifier]) async throws -> Identification {
-        let candidate = CustomerID(NameForm.customer.random(using: context.random))
+        let candidate = CustomerID(IDFormat.customer.random(using: context.random))
         for (index, identifier) in identifiers.enumerated() {
             let holders = try await system.call(until: deadline) {
                 try await system.identifier(identifier).claim(for: candidate)

@@ -97,7 +97,7 @@ public struct Supervision {
     private func store(_ reason: String?, in view: ConversationView) async throws -> String? {
         guard let reason else { return nil }
         if let known = view.reasons.first(where: { $0.value == reason }) { return known.name }
-        let name = NameForm.reason.random(using: context.random)
+        let name = IDFormat.reason.random(using: context.random)
         guard try await system.conversation(view.id).storeReason(reason, named: name) else {
             throw Refusal.tooManyReasons
         }

@@ -27,7 +27,7 @@ struct Threading {
         var ended: ConversationID?
         for attempt in 0..<Self.attemptLimit {
             let candidate =
-                ended == proposed ? ConversationID(NameForm.conversation.random(using: context.random)) : proposed
+                ended == proposed ? ConversationID(IDFormat.conversation.random(using: context.random)) : proposed
             // The cached reply leads a retry to the same conversation, even if the thread has moved on.
             let chosen = try await CallContext.$current.withValue(call.scoped(to: "thread \(attempt)")) {
                 try await system.thread(thread).begin(candidate, replacing: ended)
@@ -53,7 +53,7 @@ struct Threading {
     /// A node whose cache lacks the queue must not assume the default: it could reopen a conversation that another node
     /// has just replaced.
     private func window(for work: NewConversation) async throws -> TimeSpan {
-        var queue = context.follower.current.queues[work.queue]
+        var queue = context.configurationCache.current.queues[work.queue]
         if queue == nil { queue = try await context.configuration.read().queues[work.queue] }
         return queue?.document.threading(work.media) ?? work.media.defaultThreading ?? .zero
     }

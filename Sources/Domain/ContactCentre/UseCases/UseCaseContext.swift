@@ -10,7 +10,7 @@ public struct UseCaseContext: Sendable {
     public static let pollPauses: [TimeSpan] = [5, 20, 75, 200, 500, 1_000].map { .milliseconds($0) }
 
     public let system: TandemSystem
-    let follower: CentreFollower
+    let configurationCache: ConfigurationCache
     public let configuration: ConfigurationMirror
     let random: @Sendable () -> UInt64
     /// Runs work that would hold an event loop for too long. Nil in the simulator, which has one thread.
@@ -18,10 +18,12 @@ public struct UseCaseContext: Sendable {
 
     /// - Parameter random: the source of new ids; it must be unpredictable outside the simulator.
     public init(
-        system: TandemSystem, follower: CentreFollower, configuration: ConfigurationMirror,
+        system: TandemSystem, configurationCache: ConfigurationCache, configuration: ConfigurationMirror,
         background: (any TaskExecutor)? = nil, random: @escaping @Sendable () -> UInt64
     ) {
-        (self.system, self.follower, self.configuration, self.random) = (system, follower, configuration, random)
+        (self.system, self.configurationCache, self.configuration, self.random) = (
+            system, configurationCache, configuration, random
+        )
         self.background = background
     }
 

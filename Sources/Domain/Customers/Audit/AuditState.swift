@@ -29,7 +29,8 @@ public struct AuditState: Entity, Equatable {
     ) -> Decision<AuditState> {
         switch command {
         case .note(let entry): Decision(AuditReply(), archived: [Archived(at: entry.time, entry.encoded)])
-        case .intervene(let deed): Decision(AuditReply(), archived: [Archived(at: deed.entry.time, deed.encoded)])
+        case .intervene(let intervention):
+            Decision(AuditReply(), archived: [Archived(at: intervention.entry.time, intervention.encoded)])
         case .due: Decision(AuditReply())
         }
     }
@@ -60,9 +61,9 @@ public enum AuditCommand: EntityCommand, Equatable {
             writer.write(UInt8(1))
             writer.write(entry)
         case .due: writer.write(UInt8(2))
-        case .intervene(let deed):
+        case .intervene(let intervention):
             writer.write(UInt8(3))
-            writer.write(deed)
+            writer.write(intervention)
         }
     }
 

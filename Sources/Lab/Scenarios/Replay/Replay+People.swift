@@ -141,7 +141,7 @@ extension Replay {
         guard plan.outboundBy == nil else { return }
         settle()
         var shown: QueuedTicketView?
-        if let talk = conversation(plan.id), case .ticket(let view) = give(talk.line, .ticket(talk.ticket)) {
+        if let talk = conversation(plan.id), case .ticket(let view) = give(talk.currentQueue, .ticket(talk.ticket)) {
             shown = view
         }
         if shown?.state == .scheduled { return }
@@ -200,7 +200,7 @@ extension Replay {
     }
 
     private func callbackRules(_ id: String) -> CallbackRules {
-        conversation(id).flatMap { queue($0.line)?.settings.callback } ?? CallbackRules()
+        conversation(id).flatMap { queue($0.currentQueue)?.settings.callback } ?? CallbackRules()
     }
 
     private mutating func configure(_ id: AgentID, _ change: (inout AgentSettings) -> Void) {

@@ -205,12 +205,12 @@ struct InvariantChecker {
             }
             return left.map(\.id).min().map { "I4: \(id) should have no ticket, but has one in \($0)" }
         }
-        guard snapshot.isSettled(id.entity, conversation.line.entity) else { return nil }
-        guard let queued = contents.queues[conversation.line]?.state.tickets[conversation.ticket]
+        guard snapshot.isSettled(id.entity, conversation.currentQueue.entity) else { return nil }
+        guard let queued = contents.queues[conversation.currentQueue]?.state.tickets[conversation.ticket]
         else { return "I4: ticket \(conversation.ticket) is lost" }
         if conversation.isLeaving { return "I4: \(id) waits for an answer that never comes" }
         if queued.attempt == nil, queued.routing != conversation.work?.routing {
-            return "I9: \(conversation.line) does not know what \(id) asks now"
+            return "I9: \(conversation.currentQueue) does not know what \(id) asks now"
         }
         if queued.isInLine, queued.routing.recall != nil { return "work item: \(id) waits with an escalation due" }
         let connected: AgentID? = if case .connected(let attempt, _) = queued.state { attempt.agent } else { nil }

@@ -104,13 +104,15 @@ final class UseCaseClients: @unchecked Sendable {
         at format: FormatVersion, _ operation: (UseCaseContext) async throws -> Value?
     ) async throws -> Value? {
         guard let node = cluster.alive.randomElement(using: &random), let machine = cluster.machines[node.id],
-            let follower = machine.running?.follower, node.format >= format
+            let configurationCache = machine.running?.configurationCache, node.format >= format
         else { return nil }
         let request = SimulatedRequest(on: node, life: machine.life, world: world, nextFault: nextFault)
         defer { request.close() }
         world.after(Self.timeout) { [weak request] in request?.close() }
         let system = TandemSystem(node: node, port: request, callers: executor)
-        let context = UseCaseContext(system: system, follower: follower, configuration: .init(system: system)) {
+        let context = UseCaseContext(
+            system: system, configurationCache: configurationCache, configuration: .init(system: system)
+        ) {
             self.random.next()
         }
         do {

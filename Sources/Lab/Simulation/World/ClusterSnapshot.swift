@@ -219,8 +219,8 @@ final class ClusterSnapshot {
     func summary(of ids: [ConversationID]) -> [String] {
         var lines = ids.map { id -> String in
             guard let conversation = self.conversation(id)?.value else { return "\(id): unknown" }
-            let queued = contents.queues[conversation.line]?.state.tickets[conversation.ticket]
-            return "\(conversation.ticket) in \(conversation.line), leaving \(conversation.isLeaving), "
+            let queued = contents.queues[conversation.currentQueue]?.state.tickets[conversation.ticket]
+            return "\(conversation.ticket) in \(conversation.currentQueue), leaving \(conversation.isLeaving), "
                 + "owner \(conversation.owner?.agent.key ?? "-"), queue says \(queued.map { "\($0.ticket) \($0.state)" } ?? "nothing")"
         }
         for agent in agents {

@@ -24,7 +24,7 @@ extension SimulatedCluster {
         var release = FormatVersion.newest
         /// The format that its identity file is known to name.
         var format = FormatVersion.oldest
-        var running: (node: ClusterNode, follower: CentreFollower)?
+        var running: (node: ClusterNode, configurationCache: ConfigurationCache)?
         var log: ReplicatedLog?
         var snapshotStorage: SimulatedSnapshotStorage?
         var started = Instant.zero

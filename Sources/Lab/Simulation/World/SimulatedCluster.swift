@@ -146,12 +146,12 @@ final class SimulatedCluster: @unchecked Sendable {
                 log: CheckedLog(log, node: id, ledger: ledger), snapshotStorage: machine.snapshotStorage,
                 sealer: SimulatedSealer(world: world),
                 seed: world.random { $0.next() }))
-        let follower = CentreFollower(node: node, zones: { _ in nil })
-        machine.running = (node, follower)
+        let configurationCache = ConfigurationCache(node: node, zones: { _ in nil })
+        machine.running = (node, configurationCache)
         active = nodeIDs.compactMap { machines[$0] }.filter { $0.running != nil }
         machine.started = world.now
         node.start(transport: SimulatedTransport(network: network, node: id, life: machine.life))
-        follower.start()
+        configurationCache.start()
         network.attach(node, machine.life)
         onStart(node)
     }

@@ -183,7 +183,7 @@ struct ApplyPlan {
             if item.change != nil,
                 !(item.isMemberList && changed.contains(CentreChange.What.queue(QueueID(id), nil).name))
             {
-                result.warnings = item.kind.contradictions(after, id).prefix(Schema.problemLimit).map {
+                result.warnings = item.kind.warnings(after, id).prefix(Schema.problemLimit).map {
                     FieldProblem($0.pointer, $0.detail)
                 }
             }

@@ -31,7 +31,7 @@ extension ConfigurationKind {
         authorize: { what, centre, principal in
             if case .members(let id, let list) = what { try MemberRoutes.authorize(list, of: id, centre, principal) }
         },
-        contradictions: { $0.contradictions(in: QueueID($1)) })
+        warnings: { $0.warnings(in: QueueID($1)) })
 
     private static let organization = singleton(
         "organization", schema: OrganizationRoutes.schema,

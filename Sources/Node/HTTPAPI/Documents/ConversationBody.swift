@@ -16,7 +16,7 @@ struct ConversationBody {
     init(_ view: ConversationView, live: QueuedTicketView? = nil, _ services: APIServices) {
         self.view = view
         self.live = live
-        centre = services.follower.current
+        centre = services.configurationCache.current
     }
 
     /// One of ``Schema/conversationStates``. An offer that does not ring yet is waiting.

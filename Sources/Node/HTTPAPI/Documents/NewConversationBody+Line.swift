@@ -18,7 +18,7 @@ extension NewConversationBody {
         }
         if body["queue"] != nil { throw .invalid("/serviceLine", "says the queue: leave out one of the two") }
         guard let line = centre.serviceLines[name]?.document, principal.sees(division: line.division),
-            let (reception, status) = services.follower.receptions.evaluate(name, in: centre, at: now)
+            let (reception, status) = services.configurationCache.receptions.evaluate(name, in: centre, at: now)
         else {
             throw .invalid("/serviceLine", "there is no service line \"\(name)\"")
         }

@@ -52,7 +52,7 @@ enum EventRoutes {
             throw Problem.notExecuted("This node serves no more event streams now")
         }
         // A deletion since the token was checked has missed this stream.
-        if let agent = request.principal.agent, services.follower.current.isDeleted(agent) { feed.finish() }
+        if let agent = request.principal.agent, services.configurationCache.current.isDeleted(agent) { feed.finish() }
         // Subscribe before the response begins, so that a client that has the headers misses no later event. This runs
         // off the connection's event loop, because the missed or immediate events can be thousands of batches.
         let stream = await withTaskExecutorPreference(globalConcurrentExecutor) {

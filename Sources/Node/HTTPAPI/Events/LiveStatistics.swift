@@ -58,7 +58,7 @@ actor LiveStatistics {
 
     private func look(at id: QueueID) async throws {
         // Check the cached configuration each time: a queue may have moved to a division that the reader cannot see.
-        guard let settings = services.follower.current.queues[id]?.document,
+        guard let settings = services.configurationCache.current.queues[id]?.document,
             filter.principal.sees(division: settings.division)
         else { return }
         var report = StatisticsReport(ofQueuesFrom: services.now, to: services.now)

@@ -25,7 +25,7 @@ struct OfferContext {
     {
         let end = hasWaited ? min(end, services.realNow + Self.retryTimeout) : end
         let access = CustomerAccess(principal, serving: [queue], services)
-        guard let group = try? await CustomerGroup(of: customer, services.system, mayBeOld: true, until: end),
+        guard let group = try? await CustomerGroup(of: customer, services.system, allowsStale: true, until: end),
             let isVisible = await isVisible(group, through: ConversationID(conversation), access, until: end)
         else {
             return ["id": .text(customer.key), "degraded": true]
@@ -41,7 +41,8 @@ struct OfferContext {
             if isShown == nil { isDegraded = true }
         }
         let context = JourneyBody.context(
-            opened ?? group.whole, events: events, besides: conversation, services.follower.current, at: services.now)
+            opened ?? group.whole, events: events, besides: conversation, services.configurationCache.current,
+            at: services.now)
         return isDegraded ? .object((context.members ?? []) + [.init("degraded", true)]) : context
     }
 

@@ -41,7 +41,7 @@ actor CentreMetrics {
     private static func queues(_ shards: Set<ShardID>, _ services: APIServices) async -> String {
         let map = services.node.settings.map
         var loads: [String: Load] = [:]
-        for (rank, id) in services.follower.current.queues.keys.sorted().enumerated()
+        for (rank, id) in services.configurationCache.current.queues.keys.sorted().enumerated()
         where shards.contains(map.shard(of: id.entity)) {
             guard let queue = await services.node.replica(of: id.entity, as: QueueState.self) else { continue }
             loads[rank < queueLimit ? id.key : "(other)", default: Load()].add(queue, at: services.now)
@@ -63,7 +63,7 @@ actor CentreMetrics {
         let map = services.node.settings.map
         var statuses: [RoutingStatus: Double] = [:]
         var presences: [Presence: Double] = [:]
-        for id in services.follower.current.agents.keys where shards.contains(map.shard(of: id.entity)) {
+        for id in services.configurationCache.current.agents.keys where shards.contains(map.shard(of: id.entity)) {
             let agent = await services.node.replica(of: id.entity, as: AgentState.self)
             statuses[agent?.routingStatus ?? .offQueue, default: 0] += 1
             presences[agent?.presence ?? .offline, default: 0] += 1

@@ -75,7 +75,7 @@ enum AgentRoutes {
         case .view, .figures: throw Problem.failure()
         }
         let view = AgentBody.view(
-            settings, id: id.key, queues: settings.queues, groups: services.follower.current.groups(of: id))
+            settings, id: id.key, queues: settings.queues, groups: services.configurationCache.current.groups(of: id))
         let live = try await Problem.afterChange { try await services.live(id) }
         return APIAnswer(200, AgentBody.adding(live, to: view))
     }
@@ -157,7 +157,7 @@ enum AgentRoutes {
 
 extension APIServices {
     fileprivate func queueExists(_ id: QueueID) async throws -> Bool {
-        if follower.current.queues[id] != nil { return true }
+        if configurationCache.current.queues[id] != nil { return true }
         return try await centre().queues[id] != nil
     }
 }

@@ -47,7 +47,7 @@ enum AuditRoutes {
         if let other = ["conversation", "agent", "who"].first(where: { request.query[$0] != nil }) {
             throw Problem.malformedQuery(other, "does not go with 'customer'")
         }
-        guard NameForm.customer.fits(text) else { throw CustomerRoutes.missing(text) }
+        guard IDFormat.customer.fits(text) else { throw CustomerRoutes.missing(text) }
         let customer = CustomerID(text)
         // An erased customer has no division, and its entries hold no customer data.
         if request.principal.divisions != nil, try await services.system.customer(customer).view() != nil {

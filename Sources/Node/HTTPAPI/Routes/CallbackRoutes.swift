@@ -101,7 +101,7 @@ enum CallbackRoutes {
 
     private static func dialled(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let queue = try await body(request, services).view.work.queue
-        let rules = services.follower.current.queues[queue]?.document.callback ?? CallbackRules()
+        let rules = services.configurationCache.current.queues[queue]?.document.callback ?? CallbackRules()
         let outcome = request.body["outcome"]?.text.flatMap(DialOutcome.init) ?? .failed
         return try await ConversationRoutes.ask(request, services) {
             try await $0.reportDial(outcome, rules: rules, by: $1)

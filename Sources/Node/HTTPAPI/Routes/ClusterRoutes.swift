@@ -73,7 +73,9 @@ enum ClusterRoutes {
     }
 
     private static func ready(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        if let reason = NodeReadiness(services.node, services.follower).reason { throw Problem.notExecuted(reason) }
+        if let reason = NodeReadiness(services.node, services.configurationCache).reason {
+            throw Problem.notExecuted(reason)
+        }
         return APIAnswer(200, ["status": "ready"])
     }
 

@@ -40,7 +40,7 @@ struct ConfigurationKind: Sendable {
     var authorize: @Sendable (CentreChange.What, CentreState, Principal) throws -> Void = { _, _, _ in }
     var removalQuery: [Route.QueryParameter] = []
     /// Finds settings that are probably mistakes. The response to a write lists them as warnings.
-    var contradictions: @Sendable (CentreState, String) -> [Contradiction] = { _, _ in [] }
+    var warnings: @Sendable (CentreState, String) -> [ConfigurationWarning] = { _, _ in [] }
     /// Set for schemas and tables, which have routes of their own.
     var rules: RuleID.Kind?
 
@@ -132,7 +132,7 @@ struct ConfigurationKind: Sendable {
         centre.apply(CentreChange(version: version, what: what), at: services.now)
         try await services.awaitConfiguration(version: version)
         guard let entry = find(centre, id) else { throw Problem.failure() }
-        let view = entry.view.warning(of: contradictions(centre, id))
+        let view = entry.view.warning(of: warnings(centre, id))
         let answer = APIAnswer(created ? 201 : 200, view).tagged(version)
         return created ? answer.with("Location", "\(Route.base)/\(plural)/\(id)") : answer
     }
@@ -176,7 +176,7 @@ struct ConfigurationKind: Sendable {
 
 extension JSONValue {
     /// Returns this document with its warnings added.
-    func warning(of contradictions: [Contradiction]) -> JSONValue {
+    func warning(of contradictions: [ConfigurationWarning]) -> JSONValue {
         guard case .object(let members) = self, !contradictions.isEmpty else { return self }
         let warnings = contradictions.prefix(100).map { found -> JSONValue in
             ["code": .text(found.code.rawValue), "pointer": .text(found.pointer), "detail": .text(found.detail)]

@@ -33,7 +33,7 @@ enum ConfigurationRoutes {
                 note: "The queue that takes over what waits, rings or is scheduled, at its age. While anything stays, "
                     + "as work that agents have, the answer is 409; what has moved stays moved. Safe to repeat.")
         ],
-        contradictions: { $0.contradictions(in: QueueID($1)) })
+        warnings: { $0.warnings(in: QueueID($1)) })
 
     static let agents = ConfigurationKind(
         plural: "agents", singular: "agent", schema: .agent, view: .agentView, liveView: .liveAgentView,

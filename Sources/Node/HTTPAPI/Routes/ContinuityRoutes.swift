@@ -108,7 +108,7 @@ enum ContinuityRoutes {
             guard let view = try await ConversationRoutes.view(ticket.ticket.conversation, services),
                 view.ended == nil, view.ticket == ticket.ticket.number,
                 request.principal.sees(division: view.work.division), let id = view.work.identification.customer,
-                let customer = try await CustomerGroup(of: id, services.system, mayBeOld: true)?.whole
+                let customer = try await CustomerGroup(of: id, services.system, allowsStale: true)?.whole
             else { return nil }
             if view.work.isUnverified, try await !CustomerAccess(request.principal, services).sees(customer) {
                 return nil

@@ -56,7 +56,8 @@ extension ConversationRoutes {
             mayRead(ConversationBody($0, services), principal)
         } build: { centre in
             let received = try input.received(by: centre, services, principal)
-            let queue = centre.effective(received.queue) ?? services.follower.current.effective(received.queue)
+            let queue =
+                centre.effective(received.queue) ?? services.configurationCache.current.effective(received.queue)
             var work = try received.work(
                 queue: queue.flatMap { principal.sees(division: $0.division) ? $0 : nil }, centre: centre,
                 by: principal.isOnlyAgent ? principal.agent : nil)

@@ -29,7 +29,7 @@ extension ConversationRoutes {
     private static func explanations(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let now = services.now
         let segments = try await ConversationAccess(request, services).explainedSegments(services)
-        let queues = services.follower.current.queues
+        let queues = services.configurationCache.current.queues
         let items = segments.compactMap { segment in
             segment.explanation { queues[$0].map { request.principal.sees(division: $0.document.division) } ?? false }
         }

@@ -156,7 +156,7 @@ extension ConversationRoutes {
 
     /// Returns the cached configuration, or the leader's if the cache lacks something that the body names.
     static func configuration(for body: JSONValue, _ services: APIServices) async throws -> CentreState {
-        let copy = services.follower.current
+        let copy = services.configurationCache.current
         var asked = RoutingRequestBody(body, copy)
         _ = (asked.skills(), asked.agent(body["agent"], "/agent"), asked.queue(for: .voice) { _ in true })
         return asked.problems.isEmpty ? copy : try await services.centre()

@@ -30,7 +30,7 @@ extension ConversationRoutes {
         guard before.work.media != .workitem else { throw Problem.conflict("A work item has no second medium") }
         if let first = before.work.partOf { throw Problem.conflict("It is the second medium of \(first)") }
         let source = request.context(keyed: true).key.map { "added \($0.scope)" }
-        let id = ConversationID(NameForm.conversation.name(of: source))
+        let id = ConversationID(IDFormat.conversation.name(of: source))
         let media = request.body["mediaType"]?.text.flatMap { MediaType(name: $0) } ?? .voice
         let queue = request.body["queue"]?.text.map { QueueID($0) } ?? before.work.queue
         // A retry gets its reply even if the configuration has changed since.

@@ -22,7 +22,9 @@ extension ConversationRoutes {
             try await awaitConnection(of: agent, id, request, services, watch)
         }
         let (id, segment) = try await segment(request, services)
-        if let segment, !segment.owesCode, let queue = services.follower.current.queues[segment.queue]?.document {
+        if let segment, !segment.owesCode,
+            let queue = services.configurationCache.current.queues[segment.queue]?.document
+        {
             guard case .agentRequested = queue.offers.afterContactWork else {
                 throw Problem.conflict("The queue \"\(queue.name)\" does not leave after-contact work to its agents")
             }
@@ -66,13 +68,13 @@ extension ConversationRoutes {
         }
         let changed = try await Problem.afterChange { try await view(conversation, services) }
         guard let after = changed?.segments.first(where: { $0.id == id }) else { throw Problem.failure() }
-        return APIAnswer(200, SegmentBody(after, services.follower.current).body)
+        return APIAnswer(200, SegmentBody(after, services.configurationCache.current).body)
     }
 
     /// Checks that the segment's queue allows the code. A retry succeeds even if the queue has changed since.
     private static func check(_ code: String, _ segment: Segment, _ services: APIServices) async throws {
         func allows(_ centre: CentreState) -> [String]? { centre.queues[segment.queue]?.document.wrapUpCodes }
-        if segment.code == code || allows(services.follower.current)?.contains(code) == true { return }
+        if segment.code == code || allows(services.configurationCache.current)?.contains(code) == true { return }
         guard let codes = allows(try await services.centre()), !codes.contains(code) else { return }
         throw Problem.invalid("/code", "must be one of \(codes.joined(separator: ", "))")
     }

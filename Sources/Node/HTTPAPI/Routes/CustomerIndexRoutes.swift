@@ -46,7 +46,7 @@ enum CustomerIndexRoutes {
         guard names.count <= batchLimit else {
             throw Problem.malformedQuery("ids", "must name at most \(batchLimit) customers")
         }
-        return names.filter { NameForm.customer.fits($0) }
+        return names.filter { IDFormat.customer.fits($0) }
     }
 
     private static func records(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {

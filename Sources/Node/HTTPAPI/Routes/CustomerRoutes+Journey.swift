@@ -95,7 +95,7 @@ extension CustomerRoutes {
     private static func tell(
         _ event: JourneyEvent, of text: String, _ request: APIRequest, _ services: APIServices
     ) async throws {
-        guard NameForm.customer.fits(text) else { throw missing(text) }
+        guard IDFormat.customer.fits(text) else { throw missing(text) }
         if request.principal.divisions != nil { _ = try await find(text, request, services) }
         let isAdded = try await CallContext.$current.withValue(request.context(keyed: true)) {
             let id = CustomerID(text)

@@ -77,7 +77,7 @@ enum CustomerRoutes {
         let source = request.idempotencyKey.map {
             "\(request.principal.subject.utf8.count) \(request.principal.subject) \($0)"
         }
-        let id = CustomerID(NameForm.customer.name(of: source))
+        let id = CustomerID(IDFormat.customer.name(of: source))
         let view = try await CallContext.$current.withValue(request.context(keyed: true)) {
             try await services.system.customer(id).create(profile, identifiers: identifiers)
         }

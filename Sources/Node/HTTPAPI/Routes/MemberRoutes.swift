@@ -89,7 +89,7 @@ enum MemberRoutes {
         var after = centre
         after.apply(CentreChange(version: version, what: .members(id, members)), at: services.now)
         let body: JSONValue = ["items": .list(members.map { item($0) }), "asOf": .time(services.now)]
-        return APIAnswer(200, body.warning(of: after.contradictions(in: id))).tagged(version)
+        return APIAnswer(200, body.warning(of: after.warnings(in: id))).tagged(version)
     }
 
     private static func add(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {

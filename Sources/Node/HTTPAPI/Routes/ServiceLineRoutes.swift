@@ -14,7 +14,7 @@ enum ServiceLineRoutes {
     static let lines = ConfigurationKind(
         plural: "service-lines", singular: "service line", ServiceLine.json, view: .serviceLineView,
         documents: { $0.serviceLines }, change: { .serviceLine($0, $1) }, division: { $0.division },
-        configure: { kind in kind.contradictions = { $0.contradictions(inLine: $1) } })
+        configure: { kind in kind.warnings = { $0.warnings(inLine: $1) } })
 
     static let evaluation = Route(
         method: "POST", template: "\(Route.base)/service-lines/{id}/evaluate",

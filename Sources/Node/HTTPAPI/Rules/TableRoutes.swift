@@ -34,7 +34,7 @@ enum TableRoutes {
     ]
 
     private static func evaluate(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        var call = RuleCall(.table, request, services, on: services.follower.current)
+        var call = RuleCall(.table, request, services, on: services.configurationCache.current)
         let name = call.versionName(or: "latest")
         // Only published versions come from the node's cached configuration.
         if call.body["document"] != nil || (try? call.version(name)) == nil {

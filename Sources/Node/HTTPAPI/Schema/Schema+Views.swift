@@ -22,7 +22,7 @@ extension Schema {
             .object(
                 "ConfigurationWarning",
                 [
-                    .required("code", choice(of: Contradiction.Code.self)), .required("pointer", anyText),
+                    .required("code", choice(of: ConfigurationWarning.Code.self)), .required("pointer", anyText),
                     .required("detail", anyText),
                 ])), "In the answer to a write: what is allowed, but cannot mean what it says.")
     package static let queueView = adding([.required("id", .identifier), warnings], to: queue, as: "Queue")

@@ -78,14 +78,14 @@ public struct APIServer: Service {
 
     /// - Parameters:
     ///   - system: the node that calls go through; started before ``run()``.
-    ///   - follower: this node's copy of the configuration.
+    ///   - configurationCache: this node's copy of the configuration.
     ///   - tokens: checks bearer tokens.
     ///   - group: the event loops for the connections. The caller still owns it.
     ///   - executor: runs the tasks of a loop's connections on that loop, and lets it get to its sockets between them.
     ///   - listening: called once, with the bound address.
     ///   - beforeClosing: runs in a graceful shutdown after the listener has closed; connections are served meanwhile.
     public init(
-        _ settings: Settings, system: TandemSystem, follower: CentreFollower,
+        _ settings: Settings, system: TandemSystem, configurationCache: ConfigurationCache,
         tokens: TokenVerifier, group: any EventLoopGroup,
         executor: @escaping @Sendable (any EventLoop) -> any TaskExecutor, logger: Logger,
         listening: @escaping @Sendable (SocketAddress?) async -> Void = { _ in },
@@ -100,7 +100,8 @@ public struct APIServer: Service {
         let testClock = system.node.world.entityClock as? TestClock
         routes = APIRoutes.all + (testClock.map { TestClockRoutes(clock: $0).routes } ?? [])
         services = APIServices(
-            system: system, follower: follower, configuration: ConfigurationMirror(system: system), tokens: tokens,
+            system: system, configurationCache: configurationCache, configuration: ConfigurationMirror(system: system),
+            tokens: tokens,
             version: settings.version,
             zones: settings.zones, journeyAge: settings.journeyAge, started: system.node.world.clock.now,
             feeds: EventFeeds(), logger: logger,
@@ -137,7 +138,7 @@ public struct APIServer: Service {
             await listening(channel.localAddress)
         }
         let feeds = services.feeds
-        services.follower.onAgentsDeleted { feeds.end(of: $0) }
+        services.configurationCache.onAgentsDeleted { feeds.end(of: $0) }
         let beats = group.next().scheduleRepeatedTask(initialDelay: Self.heartbeat, delay: Self.heartbeat) { _ in
             feeds.beat()
         }

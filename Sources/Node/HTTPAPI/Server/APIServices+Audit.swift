@@ -23,7 +23,7 @@ extension APIServices {
 
     /// Waits briefly until this node routes by a version of the configuration.
     func awaitConfiguration(version: UInt64) async throws {
-        for pause in Self.pauses where follower.current.version < version { try await Task.sleep(for: pause) }
+        for pause in Self.pauses where configurationCache.current.version < version { try await Task.sleep(for: pause) }
     }
 
     /// Audits an action that neither the centre nor the registry commits. Call it first, so that no action lacks its

@@ -14,9 +14,9 @@ extension APIServices {
     private func linkedToAgent(_ verified: TokenClaims) async throws -> TokenClaims {
         var claims = verified
         let isOnlyAgent = Principal(claims).isOnlyAgent
-        var configuration = follower.current
+        var configuration = configurationCache.current
         var agent = agentSubjects.agent(for: claims.subject, in: configuration)
-        if agent == nil, isOnlyAgent || !follower.hasHeard {
+        if agent == nil, isOnlyAgent || !configurationCache.isLoaded {
             // This node's copy can lag behind an agent that has just been created.
             configuration = try await centre()
             agent = agentSubjects.agent(for: claims.subject, in: configuration)

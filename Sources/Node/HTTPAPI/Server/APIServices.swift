@@ -10,7 +10,7 @@ import Cryptography
 /// The dependencies of the routes.
 struct APIServices: Sendable {
     let system: TandemSystem
-    let follower: CentreFollower
+    let configurationCache: ConfigurationCache
     let configuration: ConfigurationMirror
     let tokens: TokenVerifier
     let version: String
@@ -33,7 +33,8 @@ struct APIServices: Sendable {
 
     var useCases: UseCaseContext {
         UseCaseContext(
-            system: system, follower: follower, configuration: configuration, background: globalConcurrentExecutor
+            system: system, configurationCache: configurationCache, configuration: configuration,
+            background: globalConcurrentExecutor
         ) { .random(in: .min ... .max) }
     }
 
@@ -50,7 +51,9 @@ struct APIServices: Sendable {
     func centre() async throws -> CentreState { try await configuration.read() }
 
     /// Returns the cached configuration, or the leader's if this node has not received one yet.
-    func rules() async throws -> CentreState { follower.hasHeard ? follower.current : try await centre() }
+    func rules() async throws -> CentreState {
+        configurationCache.isLoaded ? configurationCache.current : try await centre()
+    }
 
     /// Reports the usage of decision tables and compiles newly published ones, until the task is cancelled.
     func maintainTables() async {
@@ -63,7 +66,7 @@ struct APIServices: Sendable {
 
     /// Returns a queue that the principal may see. Queries the leader only if the cache lacks it.
     func queue(_ id: QueueID, for principal: Principal) async throws -> QueueSettings? {
-        var settings = follower.current.effective(id)
+        var settings = configurationCache.current.effective(id)
         if settings == nil { settings = try await centre().effective(id) }
         return settings.flatMap { principal.sees(division: $0.division) ? $0 : nil }
     }
@@ -71,7 +74,7 @@ struct APIServices: Sendable {
     /// An agent that the principal may see, or a 404 problem.
     func agent(_ key: String, for principal: Principal) async throws -> AgentSettings {
         let id = AgentID(key)
-        var settings = follower.current.effective(id)
+        var settings = configurationCache.current.effective(id)
         if settings == nil { settings = try await centre().effective(id) }
         guard let settings, principal.agent == id || principal.sees(division: settings.division) else {
             throw Problem.notFound("agent '\(key.prefix(64))'")

@@ -20,7 +20,7 @@ struct CustomerAccess {
     init(_ principal: Principal, serving queues: [QueueID] = [], _ services: APIServices) {
         self.services = services
         divisions = principal.divisions?.union(
-            queues.compactMap { services.follower.current.queues[$0]?.document.division })
+            queues.compactMap { services.configurationCache.current.queues[$0]?.document.division })
     }
 
     var isLimited: Bool { divisions != nil }
@@ -30,7 +30,7 @@ struct CustomerAccess {
     /// Returns the customer with this id.
     /// - Throws: the same 404 problem for a customer that is hidden as for one that does not exist.
     func find(_ text: String) async throws -> CustomerView {
-        guard NameForm.customer.fits(text), let view = try await services.system.customer(CustomerID(text)).view(),
+        guard IDFormat.customer.fits(text), let view = try await services.system.customer(CustomerID(text)).view(),
             try await sees(view)
         else { throw CustomerRoutes.missing(text) }
         return view

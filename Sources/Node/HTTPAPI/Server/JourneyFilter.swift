@@ -96,7 +96,7 @@ struct JourneyFilter {
     /// An unverified conversation counts only if it has created a customer without divisions.
     mutating func divisions(including open: [ConversationID]) async throws -> Set<String> {
         let scan = try await scanned()
-        let centre = access.services.follower.current
+        let centre = access.services.configurationCache.current
         let origin = members.allSatisfy(\.profile.divisions.isEmpty) ? scan.origin : nil
         func counts(_ id: ConversationID) -> Bool { id == origin || !scan.unverified.contains(id) }
         let queues = scan.queues.filter { counts($0.key) }
@@ -109,7 +109,7 @@ struct JourneyFilter {
 
     /// The division of a deleted queue is unknown, so its events stay hidden.
     private func sees(_ queue: QueueID) -> Bool {
-        access.services.follower.current.queues[queue].map { access.sees($0.document.division) } ?? false
+        access.services.configurationCache.current.queues[queue].map { access.sees($0.document.division) } ?? false
     }
 
     /// Events from integrations cannot name a queue, because their attributes stay encrypted here.

@@ -33,7 +33,7 @@ struct JourneyReader {
 
     private mutating func open(_ event: JourneyEvent, of customer: CustomerID) async throws -> JourneyEvent {
         let (store, sealer) = (KeyStore(system), system.node.world.sealer)
-        if keys[customer] == nil { keys[customer] = await store.nearKeys(of: customer) }
+        if keys[customer] == nil { keys[customer] = await store.localKeys(of: customer) }
         let opened = event.opened(with: keys[customer] ?? CustomerKeys(), by: sealer)
         guard opened.isSealed, askedFor.insert(customer).inserted else { return opened }
         let all = try await store.keys(of: customer)

@@ -5,11 +5,11 @@ internal import Primitives
 /// Whether a node can serve requests, and if not, why.
 public struct NodeReadiness: Sendable {
     private let node: ClusterNode
-    private let follower: CentreFollower
+    private let configurationCache: ConfigurationCache
 
-    public init(_ node: ClusterNode, _ follower: CentreFollower) {
+    public init(_ node: ClusterNode, _ configurationCache: ConfigurationCache) {
         self.node = node
-        self.follower = follower
+        self.configurationCache = configurationCache
     }
 
     /// A sentence without its full stop; nil when the node is ready.
@@ -23,6 +23,6 @@ public struct NodeReadiness: Sendable {
         let leaderless = (0..<map.shardCount).count { node.leader(of: ShardID($0)) == nil }
         guard leaderless == 0 else { return "\(leaderless) of \(map.shardCount) shards have no leader" }
         guard !node.awaitsFounding else { return "The cluster is being founded" }
-        return follower.hasHeard ? nil : "This node has not heard of the centre's configuration yet"
+        return configurationCache.isLoaded ? nil : "This node has not heard of the centre's configuration yet"
     }
 }

@@ -29,7 +29,7 @@ final class WritePositions: Sendable {
         _ request: APIRequest, by route: Route, after position: String?, _ services: APIServices
     ) async throws -> APIAnswer {
         if route.givesPosition {
-            return try await route.handler(request, services).with(Self.header, NameForm(prefix: "w-").name(of: nil))
+            return try await route.handler(request, services).with(Self.header, IDFormat(prefix: "w-").name(of: nil))
         }
         guard let position, route.takesPosition else { return try await route.handler(request, services) }
         guard Self.schema.problems(of: .text(position)).isEmpty else {
@@ -55,7 +55,7 @@ final class WritePositions: Sendable {
         }
         try await services.node.awaitDelivery(hops: Self.hops, pause: wait)
         let version = try await services.centre().version
-        while services.follower.current.version < version { try await wait() }
+        while services.configurationCache.current.version < version { try await wait() }
     }
 }
 

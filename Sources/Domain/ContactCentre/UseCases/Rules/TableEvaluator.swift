@@ -14,7 +14,7 @@ package struct TableEvaluator: Sendable {
     private static let flushTimeout = TimeSpan.seconds(5)
 
     private let context: UseCaseContext
-    private var cache: TableCache { context.follower.tables }
+    private var cache: TableCache { context.configurationCache.tables }
 
     package init(_ context: UseCaseContext) { self.context = context }
 
@@ -71,7 +71,7 @@ package struct TableEvaluator: Sendable {
 
     /// Compiles the tables of service lines and treatments, so that an arriving interaction need not.
     package func preload() async {
-        let centre = context.follower.current
+        let centre = context.configurationCache.current
         let lines = centre.serviceLines.values.compactMap(\.document.table)
         var budget = TableCache.byteLimit / 2
         for key in Set(lines + centre.treatments.values.compactMap(\.document.table)).sorted() {

@@ -26,7 +26,7 @@ struct TableRouting {
         guard let line = work.routing.line?.id, let table = centre.serviceLines[line]?.document.table else {
             return nil
         }
-        let reception = context.follower.receptions.evaluate(line, in: centre, at: context.now)?.reception
+        let reception = context.configurationCache.receptions.evaluate(line, in: centre, at: context.now)?.reception
         if case .queue = reception?.action { return nil }
         return table
     }

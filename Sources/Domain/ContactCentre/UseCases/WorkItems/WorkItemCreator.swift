@@ -14,7 +14,7 @@ public struct WorkItemCreator {
     public init(_ context: UseCaseContext, worktype: String, _ request: ConversationRequest) {
         (self.context, self.request) = (context, request)
         let source = request.externalID.map { "tag \(worktype) \($0)" } ?? request.keyID.map { "key \($0.key)" }
-        id = ConversationID(source.map(NameForm.workItem.derived) ?? NameForm.workItem.random(using: context.random))
+        id = ConversationID(source.map(IDFormat.workItem.derived) ?? IDFormat.workItem.random(using: context.random))
     }
 
     /// Resolves the customer, then creates the item or finds the one that the request names.
@@ -28,7 +28,7 @@ public struct WorkItemCreator {
     ) async throws -> (view: WorkItemView, isNew: Bool) {
         let actor = context.system.workItem(id)
         var new: NewWorkItem
-        if let valid = try? build(context.follower.current) {
+        if let valid = try? build(context.configurationCache.current) {
             new = valid
         } else if let existing = try await actor.view() {
             // A retry must succeed however the configuration has changed.

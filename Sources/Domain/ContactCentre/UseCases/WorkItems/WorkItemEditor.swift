@@ -83,7 +83,7 @@ public struct WorkItemEditor {
             try await build(&change, view, centre)
             return change
         }
-        if let change = try? await change(context.follower.current) { return change }
+        if let change = try? await change(context.configurationCache.current) { return change }
         return try await change(try await context.configuration.read())
     }
 

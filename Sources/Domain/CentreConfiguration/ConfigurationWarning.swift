@@ -1,7 +1,7 @@
 internal import Primitives
 
 /// Something that is allowed, and can never have the effect that whoever wrote it must have meant.
-public struct Contradiction: Sendable, Equatable {
+public struct ConfigurationWarning: Sendable, Equatable {
     public enum Code: String, Sendable, CaseIterable {
         /// A ring, rule or cascade drops a skill that the centre does not have.
         case unknownSkill
@@ -51,7 +51,7 @@ public struct Contradiction: Sendable, Equatable {
 
 extension CentreState {
     /// What contradicts itself in a queue, with its members and whatever it names.
-    public func contradictions(in id: QueueID) -> [Contradiction] {
+    public func warnings(in id: QueueID) -> [ConfigurationWarning] {
         guard let queue = effective(id) else { return [] }
         var found = offers(of: queue) + cascade(of: queue) + stages(of: queue, id) + media(of: queue, id)
         switch queue.routing.method {
@@ -69,10 +69,10 @@ extension CentreState {
     }
 
     /// What contradicts itself in a service line.
-    public func contradictions(inLine id: String) -> [Contradiction] {
+    public func warnings(inLine id: String) -> [ConfigurationWarning] {
         guard let line = serviceLines[id]?.document, let queue = effective(line.queue) else { return [] }
         let held = queue.members.compactMap { agents[$0.agent]?.document.skills }
-        var found: [Contradiction] = []
+        var found: [ConfigurationWarning] = []
         for (index, asked) in line.skills.enumerated()
         where !held.isEmpty && !held.contains(where: { $0.satisfies([asked]) }) {
             found.append(
@@ -92,19 +92,19 @@ extension CentreState {
 
     // MARK: parts of a queue
 
-    private func offers(of queue: QueueSettings) -> [Contradiction] {
+    private func offers(of queue: QueueSettings) -> [ConfigurationWarning] {
         guard queue.offers.autoAnswer, queue.offers.declineAction != .stayAvailable else { return [] }
         return [.init(.declineWithoutEffect, "/declineAction", "an offer is answered before anybody can decline it")]
     }
 
-    private func unknown(_ names: [String], _ pointer: String) -> [Contradiction] {
+    private func unknown(_ names: [String], _ pointer: String) -> [ConfigurationWarning] {
         names.enumerated().filter { skills[$0.element] == nil }.map {
             .init(.unknownSkill, "\(pointer)/\($0.offset)", "there is no skill \"\($0.element)\"")
         }
     }
 
-    private func cascade(of queue: QueueSettings) -> [Contradiction] {
-        var found: [Contradiction] = []
+    private func cascade(of queue: QueueSettings) -> [ConfigurationWarning] {
+        var found: [ConfigurationWarning] = []
         var (dropped, dropsSupplementary): (Set<String>, Bool) = ([], false)
         for (index, step) in queue.routing.cascade.enumerated() {
             let pointer = "/routing/cascade/\(index)"
@@ -122,8 +122,8 @@ extension CentreState {
         return found
     }
 
-    private func stages(of queue: QueueSettings, _ id: QueueID) -> [Contradiction] {
-        var found: [Contradiction] = []
+    private func stages(of queue: QueueSettings, _ id: QueueID) -> [ConfigurationWarning] {
+        var found: [ConfigurationWarning] = []
         var lowest = Int.max
         for (index, rule) in queue.routing.preferred.rules.enumerated() {
             if rule.minimumScore >= lowest {
@@ -138,14 +138,14 @@ extension CentreState {
         return found
     }
 
-    private func withoutRings(_ queue: QueueSettings) -> [Contradiction] {
+    private func withoutRings(_ queue: QueueSettings) -> [ConfigurationWarning] {
         queue.members.filter { $0.ring > 1 }.map {
             .init(.ringWithoutEffect, "/members/\($0.agent)", "the queue has no rings: everybody is asked at once")
         }
     }
 
-    private func rings(_ rings: [Ring], of queue: QueueSettings) -> [Contradiction] {
-        var found: [Contradiction] = queue.members.filter { $0.ring > rings.count + 1 }.map {
+    private func rings(_ rings: [Ring], of queue: QueueSettings) -> [ConfigurationWarning] {
+        var found: [ConfigurationWarning] = queue.members.filter { $0.ring > rings.count + 1 }.map {
             .init(
                 .memberBeyondRings, "/members/\($0.agent)",
                 "ring \($0.ring) never opens: there are \(rings.count), and one behind them")
@@ -168,13 +168,13 @@ extension CentreState {
         return found
     }
 
-    private func empty(_ names: [String], _ pointer: String) -> [Contradiction] {
+    private func empty(_ names: [String], _ pointer: String) -> [ConfigurationWarning] {
         names.enumerated().filter { groups[$0.element]?.document.agents.isEmpty ?? false }.map {
             .init(.emptyGroup, "\(pointer)/\($0.offset)", "the group \"\($0.element)\" has no agents")
         }
     }
 
-    private func conditions(_ rules: [ConditionalRule]) -> [Contradiction] {
+    private func conditions(_ rules: [ConditionalRule]) -> [ConfigurationWarning] {
         rules.enumerated().flatMap { index, rule in
             let pointer = "/routing/conditionalGroups/\(index)"
             var found = empty(rule.groups, "\(pointer)/groups")
@@ -186,8 +186,8 @@ extension CentreState {
         }
     }
 
-    private func media(of queue: QueueSettings, _ id: QueueID) -> [Contradiction] {
-        var found: [Contradiction] = []
+    private func media(of queue: QueueSettings, _ id: QueueID) -> [ConfigurationWarning] {
+        var found: [ConfigurationWarning] = []
         let rules = queue.members.compactMap { agents[$0.agent]?.document.utilization }.map {
             Utilization().overridden(by: $0.over(utilization.document))
         }
@@ -209,10 +209,10 @@ extension CentreState {
         return found
     }
 
-    private func onward(_ queue: QueueSettings, to next: QueueID, _ pointer: String) -> [Contradiction] {
+    private func onward(_ queue: QueueSettings, to next: QueueID, _ pointer: String) -> [ConfigurationWarning] {
         guard let other = effective(next) else { return [] }
         let lost = queue.media.filter { !other.takes($0) }.map {
-            Contradiction(.mediumLostOnTheWay, pointer, "the queue \(next) does not take \($0)")
+            ConfigurationWarning(.mediumLostOnTheWay, pointer, "the queue \(next) does not take \($0)")
         }
         return lost
             + (other.members.isEmpty ? [.init(.leadsToNobody, pointer, "the queue \(next) has no members")] : [])

@@ -7,12 +7,12 @@ internal import Synchronization
 /// leads what concerns them, as logged commands with the configuration version.
 ///
 /// Woken by the centre's notices, and each second in case one was lost.
-public final class CentreFollower: Sendable {
+public final class ConfigurationCache: Sendable {
     private struct State {
         var copy = CentreState(key: CentreState.key)
-        var hasHeard = false
-        var isAsking = false
-        var isAskedAgain = false
+        var isLoaded = false
+        var isFetching = false
+        var needsRefetch = false
         /// The shards that this node led when it last looked.
         var led: Set<ShardID> = []
         var observer: (@Sendable (Set<AgentID>) -> Void)?
@@ -40,7 +40,7 @@ public final class CentreFollower: Sendable {
     public var current: CentreState { state.withLock { $0.copy } }
 
     /// False until the centre has answered for the first time: the copy then says nothing.
-    public var hasHeard: Bool { state.withLock { $0.hasHeard } }
+    public var isLoaded: Bool { state.withLock { $0.isLoaded } }
 
     /// Sets the function that receives newly deleted agents, after ``current`` reflects their deletion.
     public func onAgentsDeleted(_ observer: @escaping @Sendable (Set<AgentID>) -> Void) {
@@ -54,22 +54,22 @@ public final class CentreFollower: Sendable {
         _ = node.events.read([shard], after: nil) { [weak self] item in
             guard let self else { return false }
             if case .batch(let batch, _) = item, !batch.notices.contains(where: { $0.entity == centre }) { return true }
-            ask()
+            fetch()
             return true
         }
         poll()
     }
 
     private func poll() {
-        ask()
-        tellTakenOver()
+        fetch()
+        configureTakenOver()
         refreshZoneRules()
         lines.announce(current)
         node.world.loops[0].schedule(after: Self.retry) { [weak self] in self?.poll() }
     }
 
     /// A new leader tells its entities anew: the one before may have ended half-way.
-    private func tellTakenOver() {
+    private func configureTakenOver() {
         let map = node.settings.map
         let led = Set((0..<map.shardCount).map { ShardID($0) }.filter { node.leader(of: $0) == node.id })
         let (new, copy) = state.withLock { state in
@@ -77,7 +77,7 @@ public final class CentreFollower: Sendable {
             return (led.subtracting(state.led), state.copy)
         }
         guard !new.isEmpty, copy.version > 0 else { return }
-        tell(CentreState(key: CentreState.key), copy) { new.contains(map.shard(of: $0)) }
+        configureChanged(CentreState(key: CentreState.key), copy) { new.contains(map.shard(of: $0)) }
     }
 
     /// Configures the queues with callable hours again after the system's zone data has changed.
@@ -91,34 +91,34 @@ public final class CentreFollower: Sendable {
         }
         guard hasChanged else { return }
         let queues = Set(centre.queues.filter { $0.value.document.callback.schedule != nil }.map(\.key.entity))
-        tell(CentreState(key: CentreState.key), centre) { queues.contains($0) }
+        configureChanged(CentreState(key: CentreState.key), centre) { queues.contains($0) }
     }
 
-    private func ask() {
+    private func fetch() {
         let since = state.withLock { state -> UInt64? in
-            state.isAskedAgain = state.isAsking
-            guard !state.isAsking else { return nil }
-            state.isAsking = true
+            state.needsRefetch = state.isFetching
+            guard !state.isFetching else { return nil }
+            state.isFetching = true
             return state.copy.version
         }
         guard let since else { return }
         let context = CallContext(timeout: .seconds(2))
         node.submit(
             CentreCommand.changes(since: since), to: EntityID(.centre, CentreState.key), context: context
-        ) { [weak self] result in self?.answered(result, since: since) }
+        ) { [weak self] result in self?.fetched(result, since: since) }
     }
 
-    private func answered(_ result: Result<CallAnswer, CallError>, since: UInt64) {
+    private func fetched(_ result: Result<CallAnswer, CallError>, since: UInt64) {
         if case .success(let answer) = result,
             case .changes(let changes, let version, _) = reply(answer)
         {
-            take(changes, upTo: version)
+            apply(changes, upTo: version)
         }
         let again = state.withLock { state in
-            state.isAsking = false
-            return state.isAskedAgain
+            state.isFetching = false
+            return state.needsRefetch
         }
-        if again { ask() }
+        if again { fetch() }
     }
 
     private func reply(_ answer: CallAnswer) -> CentreReply? {
@@ -128,30 +128,30 @@ public final class CentreFollower: Sendable {
         }
     }
 
-    private func take(_ changes: [CentreChange], upTo version: UInt64) {
+    private func apply(_ changes: [CentreChange], upTo version: UInt64) {
         let (before, after) = state.withLock { state -> (CentreState, CentreState) in
             let before = state.copy
-            state.hasHeard = true
+            state.isLoaded = true
             // A centre that lost its log knows less than this copy: keep it until there is something newer.
             guard version > before.version else { return (before, before) }
             // There may be more than one answer holds.
-            state.isAskedAgain = true
+            state.needsRefetch = true
             for change in changes { state.copy.apply(change, at: .zero) }
             return (before, state.copy)
         }
         guard before.version != after.version else { return }
-        tell(before, after) { _ in true }
+        configureChanged(before, after) { _ in true }
         let deleted = Set(after.deletedAgents.filter { $0.value > before.version }.keys)
         if !deleted.isEmpty { state.withLock { $0.observer }?(deleted) }
         lines.announce(after)
     }
 
-    private func tell(_ before: CentreState, _ after: CentreState, where concerns: (EntityID) -> Bool) {
+    private func configureChanged(_ before: CentreState, _ after: CentreState, where concerns: (EntityID) -> Bool) {
         // A new leader starts from an empty copy, so it also completes the deletions that its predecessor missed.
         let deletedQueues = after.deletedQueues.filter { $0.value > before.version }
         let deletedAgents = after.deletedAgents.filter { $0.value > before.version }
         for id in Set(deletedQueues.keys).union(after.queues.keys).sorted()
-        where isMine(id.entity) && concerns(id.entity) {
+        where isLedHere(id.entity) && concerns(id.entity) {
             var settings = after.effective(id) ?? QueueSettings(version: deletedQueues[id] ?? 0, media: [])
             if let zone = settings.callableHours?.hours.zone { settings.callableHours?.offsets = zones(zone) ?? .utc }
             if settings.version != before.effective(id)?.version {
@@ -159,7 +159,7 @@ public final class CentreFollower: Sendable {
             }
         }
         for id in Set(deletedAgents.keys).union(after.agents.keys).sorted()
-        where isMine(id.entity) && concerns(id.entity) {
+        where isLedHere(id.entity) && concerns(id.entity) {
             let version = after.effectiveVersion(of: id) ?? deletedAgents[id] ?? 0
             if version != before.effectiveVersion(of: id) {
                 configure(AgentCommand.configure(after.effective(id) ?? .deleted(version: version)), id.entity)
@@ -175,5 +175,5 @@ public final class CentreFollower: Sendable {
         }
     }
 
-    private func isMine(_ entity: EntityID) -> Bool { node.leader(of: entity) == node.id }
+    private func isLedHere(_ entity: EntityID) -> Bool { node.leader(of: entity) == node.id }
 }

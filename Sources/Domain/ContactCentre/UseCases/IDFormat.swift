@@ -1,15 +1,15 @@
 internal import Primitives
 
 /// The format of a generated id: a prefix for its kind, then 128 bits in base32.
-public struct NameForm: Sendable {
+public struct IDFormat: Sendable {
     private static let alphabet = Array("0123456789abcdefghjkmnpqrstvwxyz".utf8)
     private static let digits = 26
 
-    public static let conversation = NameForm(prefix: "c-")
-    public static let workItem = NameForm(prefix: "w-")
-    public static let customer = NameForm(prefix: "p-")
-    public static let thread = NameForm(prefix: "t-")
-    static let reason = NameForm(prefix: "r-")
+    public static let conversation = IDFormat(prefix: "c-")
+    public static let workItem = IDFormat(prefix: "w-")
+    public static let customer = IDFormat(prefix: "p-")
+    public static let thread = IDFormat(prefix: "t-")
+    static let reason = IDFormat(prefix: "r-")
 
     private let prefix: String
 

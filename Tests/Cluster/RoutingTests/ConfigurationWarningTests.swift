@@ -3,7 +3,7 @@ import Routing
 import Testing
 
 /// What may be written but cannot mean what it says, each with its code and the place of the mistake.
-@Suite struct ContradictionTests {
+@Suite struct ConfigurationWarningTests {
     private static let other = QueueID("other")
 
     /// A queue that works: two agents who speak English, and a group of one.
@@ -29,7 +29,7 @@ import Testing
     }
 
     private struct Case: Sendable {
-        let code: Contradiction.Code
+        let code: ConfigurationWarning.Code
         let pointer: String
         var members: [Membership] = [Membership(ann), Membership(ben)]
         let change: @Sendable (inout QueueSettings) -> Void
@@ -109,11 +109,11 @@ import Testing
     ]
 
     @Test func `each contradiction of a queue is found at its place, and nothing else`() {
-        #expect(Self.centre(QueueSettings(media: [.chat])).contradictions(in: sales).isEmpty)
+        #expect(Self.centre(QueueSettings(media: [.chat])).warnings(in: sales).isEmpty)
         for one in Self.cases {
             var settings = QueueSettings(media: [.chat])
             one.change(&settings)
-            let found = Self.centre(settings, members: one.members).contradictions(in: sales)
+            let found = Self.centre(settings, members: one.members).warnings(in: sales)
             #expect(found.map(\.code) == [one.code] && found.map(\.pointer) == [one.pointer], "\(one.code): \(found)")
         }
     }
@@ -123,7 +123,7 @@ import Testing
         settings.overflow = Overflow(action: .queue(Self.other))
         let busy = UtilizationRules(media: [.chat: .init(maximum: 0)])
         let centre = Self.centre(settings, [.utilization(busy), .members(Self.other, [])])
-        #expect(centre.contradictions(in: sales).map(\.code) == [.mediumNobodyTakes, .leadsToNobody])
+        #expect(centre.warnings(in: sales).map(\.code) == [.mediumNobodyTakes, .leadsToNobody])
     }
 
     @Test func `a service line asks for what somebody has, and offers what its queue does`() {
@@ -131,7 +131,7 @@ import Testing
         line.skills = [SkillRequest(skill: "english", minimum: 40), SkillRequest(skill: "english", minimum: 20)]
         (line.language, line.closedAction) = ("german", .callback)
         let centre = Self.centre(QueueSettings(media: [.chat]), [.serviceLine("help", line)])
-        let found = centre.contradictions(inLine: "help")
+        let found = centre.warnings(inLine: "help")
         #expect(found.map(\.code) == [.skillNobodyHas, .skillNobodyHas, .callbackNotOffered])
         #expect(found.map(\.pointer) == ["/skills/0", "/language", "/closedAction"])
     }
@@ -140,6 +140,6 @@ import Testing
         let tested = Set(Self.cases.map(\.code)).union([
             .mediumNobodyTakes, .leadsToNobody, .skillNobodyHas, .callbackNotOffered,
         ])
-        #expect(tested == Set(Contradiction.Code.allCases))
+        #expect(tested == Set(ConfigurationWarning.Code.allCases))
     }
 }
