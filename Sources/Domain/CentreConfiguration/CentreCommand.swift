@@ -1,6 +1,6 @@
 public import Primitives
 
-/// One change of the configuration; a document of nil removes.
+/// One change of the configuration. A nil document is a removal.
 public struct CentreChange: Sendable, Equatable, WireValue {
     public enum What: Sendable, Equatable {
         case skill(String, SkillDocument?)
@@ -8,7 +8,7 @@ public struct CentreChange: Sendable, Equatable, WireValue {
         case agent(AgentID, AgentSettings?)
         case members(QueueID, [Membership])
         case group(String, GroupDocument?)
-        /// Of the organization, below those of each agent.
+        /// The organization's defaults, which each agent's own rules override.
         case utilization(UtilizationRules)
         /// Since format 24.
         case organization(OrganizationSettings)
@@ -17,7 +17,8 @@ public struct CentreChange: Sendable, Equatable, WireValue {
         case treatment(String, Treatment?)
         case eventType(String, EventType?)
         case wrapUpCode(String, WrapUpCode?)
-        /// An agent that is in these groups from now on, and in no others. The groups keep that; followers hear it from them.
+        /// Writes an agent and makes it a member of exactly these groups. The groups store the membership, so caches
+        /// receive it as changes of the groups.
         case agentInGroups(AgentID, AgentSettings, [String])
         /// A rules schema or decision table. Since format 24.
         case rules(RuleID, RuleRecord?)
@@ -190,11 +191,11 @@ extension CentreChange.What: WireValue {
     }
 }
 
-/// Everything that the centre is asked or told.
+/// The requests and messages that the configuration entity receives.
 public enum CentreCommand: EntityCommand, Equatable {
-    /// Writes one document. `expected` is the version that it replaces (`If-Match`); nil writes whatever is there.
+    /// Writes one document. `expected` is the version that it replaces (`If-Match`); nil writes unconditionally.
     case put(CentreChange.What, expected: UInt64?)
-    /// What changed after a version: the last word on each document.
+    /// Returns the latest state of each document that changed after a version.
     case changes(since: UInt64)
     case due
     case recovered(ShardID)
@@ -266,18 +267,18 @@ public enum CentreCommand: EntityCommand, Equatable {
     }
 }
 
-/// What the centre answers.
+/// The replies of the configuration entity.
 public enum CentreReply: EntityMessage, Equatable {
     case done
     case stored(version: UInt64, created: Bool)
     case removed
     case unknown
-    /// `expected` is not the version that is there; nothing changed.
+    /// `expected` is not the current version; nothing changed.
     case versionMismatch(current: UInt64)
-    /// A document refers to something that does not exist, or is referred to; nothing changed.
+    /// The document refers to something that does not exist, or is still referred to; nothing changed.
     case refused([Reference])
-    /// The next changes after the version asked for; `upTo` is where to go on. `origin` names the log: with another
-    /// one, what the follower has beyond it was lost here, not removed.
+    /// A page of changes after the requested version; the next request continues from `upTo`. `origin` identifies the
+    /// log. If it differs, documents that only the cache has were lost with the old log, not removed.
     case changes([CentreChange], upTo: UInt64, origin: UInt64)
 
     /// One broken reference: a JSON pointer into the document and what is wrong there.

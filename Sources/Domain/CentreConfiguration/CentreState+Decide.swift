@@ -42,7 +42,7 @@ extension CentreState {
         var size = 0
         for change in changes(after: since) {
             size += change.encoded.count
-            // Changes of one version stay together: the version is where the follower goes on.
+            // Changes of one version stay in one page, because the cache resumes from a version.
             if size > Self.replyLimit, let last = page.last, last.version < change.version {
                 return .changes(page, upTo: last.version, origin: origin)
             }
@@ -94,7 +94,7 @@ extension CentreState {
         }
     }
 
-    /// What a document names that is not there, or, on removal, what still names it.
+    /// Returns the document's references to missing documents or, for a removal, the references to it that remain.
     func brokenReferences(of what: CentreChange.What) -> [CentreReply.Reference] {
         switch what {
         case .skill(let id, let document):
@@ -152,7 +152,8 @@ extension CentreState {
         }
     }
 
-    /// Queues and groups that a queue's rules name and that are not there. It may name itself.
+    /// Returns the queues, groups and schedules that a queue's rules name but that do not exist. A queue may name
+    /// itself.
     private func missing(in settings: QueueSettings, _ id: QueueID) -> [CentreReply.Reference] {
         func queue(_ name: QueueID?, _ pointer: String) -> [CentreReply.Reference] {
             guard let name, name != id, queues[name] == nil else { return [] }
@@ -190,7 +191,7 @@ extension CentreState {
         return missing
     }
 
-    /// The queues through which work that flows out into `first` would come back; nil where it comes to rest.
+    /// Returns the chain of queues through which an overflow into `first` would return to `id`, or nil if it does not.
     private func overflowCycle(to id: QueueID, from first: QueueID) -> [String]? {
         var path = [first]
         while let last = path.last, last != id {
@@ -202,7 +203,7 @@ extension CentreState {
         return path.map(\.key)
     }
 
-    /// Queues that could not be told what they are: with their members and groups they would fill more than one step of the log.
+    /// Reports the queues whose effective settings, with members and groups, would be too large for one log entry.
     func tooLarge(with what: CentreChange.What) -> [CentreReply.Reference] {
         let touched: [QueueID] =
             switch what {
@@ -226,7 +227,7 @@ extension CentreState {
             }
     }
 
-    /// What keeps a queue from being removed.
+    /// Returns the references that prevent a queue's removal.
     private func references(to id: QueueID) -> [CentreReply.Reference] {
         let others = queues.filter { $0.key != id }.sorted { $0.key < $1.key }
         return lines(leadingTo: id) + treatments("the treatment % is for it") { $0.queues.contains(id) }

@@ -1,13 +1,13 @@
 internal import PhoneNumbers
 
-/// What service lines and treatments name, and who names it.
+/// References to and from service lines and treatments.
 extension CentreState {
     /// Whether an interaction can have arrived at a service line, which may have been deleted since.
     public var hasHadServiceLines: Bool {
         !serviceLines.isEmpty || removed.values.contains { if case .serviceLine = $0.document { true } else { false } }
     }
 
-    /// What a line names that is not there, and addresses that another one has.
+    /// Returns a line's references to missing documents, and its addresses that another line already has.
     func missing(in line: ServiceLine, _ id: String) -> [CentreReply.Reference] {
         var missing = missing(table: line.table, from: line.division)
         func queue(_ name: QueueID, _ pointer: String) {
@@ -85,7 +85,7 @@ extension CentreState {
         }
     }
 
-    /// What a treatment names that is not there.
+    /// Returns a treatment's references to missing documents.
     func missing(in treatment: Treatment) -> [CentreReply.Reference] {
         var missing = treatment.queues.enumerated().filter { queues[$0.element] == nil }
             .map { CentreReply.Reference("/queues/\($0.offset)", "there is no queue \"\($0.element)\"") }

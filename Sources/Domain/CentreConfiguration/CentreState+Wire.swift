@@ -1,7 +1,7 @@
 public import Primitives
 
 extension CentreState {
-    /// The newest version of the state's form.
+    /// The newest version of the state's encoding.
     static let stateVersion: UInt8 = 4
 
     /// Version 1: every document and every removal with its version, each kind by id.

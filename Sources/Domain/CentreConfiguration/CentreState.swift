@@ -1,10 +1,9 @@
 public import Primitives
 
-/// The configuration of the centre as one entity: skills, queues, agents and memberships, with one version.
+/// The configuration as one entity with one version: skills, queues, agents, memberships and other documents.
 ///
-/// Every node follows its log (`changes`), so that this value exists on each node; queues and agents receive what
-/// concerns them as logged commands with the version. Later the configuration group takes this place.
-/// Only `apply` and decoding write the fields.
+/// Every node caches this value by fetching its `changes`. Queues and agents receive their settings as logged commands
+/// with the version. Only `apply` and decoding write the fields.
 public struct CentreState: Entity, Equatable {
     public typealias Command = CentreCommand
     public typealias Event = CentreChange
@@ -14,14 +13,14 @@ public struct CentreState: Entity, Equatable {
     public static var dueCommand: CentreCommand { .due }
     public static func recoveredCommand(_ shard: ShardID) -> CentreCommand { .recovered(shard) }
     public static func freshSoft() -> Soft { Soft() }
-    /// The one centre of a cluster.
+    /// The key of the cluster's only configuration entity.
     public static let key = "centre"
     public static let id = EntityID(.centre, key)
-    /// Bytes of changes in one answer, well below a frame; the follower asks on.
+    /// The most bytes of changes in one reply, well below a frame's limit. The cache then requests the rest.
     public static let replyLimit = 1 << 20
-    /// Bytes of what one queue is told, below what one step of a log takes.
+    /// The most bytes of one queue's effective settings, below the limit for one log entry.
     static let settingsLimit = 704 << 10
-    /// Groups that the document of an agent names.
+    /// The most groups that an agent's document can name.
     public static let agentGroupLimit = 500
 
     /// A document with the version that wrote it.
@@ -31,7 +30,7 @@ public struct CentreState: Entity, Equatable {
     }
 
     public internal(set) var version: UInt64 = 0
-    /// The version of the first change: names this log among those that a forced recovery began anew.
+    /// The version of the first change. It distinguishes this log from one that a forced recovery has restarted.
     public internal(set) var origin: UInt64 = 0
     public internal(set) var skills: [String: Versioned<SkillDocument>] = [:]
     public internal(set) var queues: [QueueID: Versioned<QueueSettings>] = [:]
@@ -41,18 +40,18 @@ public struct CentreState: Entity, Equatable {
     public internal(set) var schedules: [String: Versioned<ScheduleDocument>] = [:]
     public internal(set) var serviceLines: [String: Versioned<ServiceLine>] = [:]
     public internal(set) var treatments: [String: Versioned<Treatment>] = [:]
-    /// By the type that events name.
+    /// Keyed by the events' type.
     public internal(set) var eventTypes: [String: Versioned<EventType>] = [:]
     public internal(set) var wrapUpCodes: [String: Versioned<WrapUpCode>] = [:]
     public internal(set) var rules: [RuleID: Versioned<RuleRecord>] = [:]
     public internal(set) var worktypes: [String: Versioned<Worktype>] = [:]
     public internal(set) var workbins: [String: Versioned<Workbin>] = [:]
-    /// What holds for every agent whose own rules do not say otherwise.
+    /// The default utilization, which an agent's own rules override.
     public internal(set) var utilization = Versioned(version: 0, document: UtilizationRules())
     public internal(set) var organization = Versioned(version: 0, document: OrganizationSettings())
     /// The version of the last membership change that touched an agent.
     var membershipVersions: [AgentID: UInt64] = [:]
-    /// What was removed, by name, so that a follower hears of it however late.
+    /// Tombstones by name, so that a cache learns of a removal however late it fetches.
     var removed: [String: Versioned<CentreChange.What>] = [:]
 
     public init(key: String) {}
@@ -68,7 +67,7 @@ public struct CentreState: Entity, Equatable {
         case .skill(let id, let document): skills[id] = document.map { Versioned(version: version, document: $0) }
         case .queue(let id, let document):
             let opened = Set(queues[id]?.document.routing.method.groups ?? [])
-            // Whom a queue may open to hears of it.
+            // The members of groups that the queue starts or stops using need new settings.
             for group in opened.symmetricDifference(document?.routing.method.groups ?? []) { touch(group, version) }
             queues[id] = document.map { Versioned(version: version, document: $0) }
             if document == nil { setMembers(id, nil, version) }
@@ -120,7 +119,7 @@ public struct CentreState: Entity, Equatable {
         }
     }
 
-    /// What the queue entity is told: its document with its members; nil when it is not configured.
+    /// Returns the settings that the queue entity receives, with members and groups, or nil if it is not configured.
     public func effective(_ id: QueueID) -> QueueSettings? {
         guard var settings = queues[id]?.document else { return nil }
         let opened = settings.routing.method.groups.map { ($0, groups[$0]) }
@@ -155,12 +154,12 @@ public struct CentreState: Entity, Equatable {
         members.filter { $0.value.document.contains { $0.agent == agent } }.map(\.key).sorted()
     }
 
-    /// The groups to which it belongs, in order of their ids.
+    /// The groups to which an agent belongs, in order of their ids.
     public func groups(of agent: AgentID) -> [String] {
         groups.filter { $0.value.document.agents.contains(agent) }.map(\.key).sorted()
     }
 
-    /// Everything that was written or removed after a version, in the order of versions: the last word on each document.
+    /// Returns the latest state of each document that was written or removed after a version, in order of version.
     func changes(after since: UInt64) -> [CentreChange] {
         var all = removed.map { CentreChange(version: $0.value.version, what: $0.value.document) }
         all += skills.map { CentreChange(version: $0.value.version, what: .skill($0.key, $0.value.document)) }

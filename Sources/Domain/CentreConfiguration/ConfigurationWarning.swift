@@ -1,46 +1,46 @@
 internal import Primitives
 
-/// Something that is allowed, and can never have the effect that whoever wrote it must have meant.
+/// A setting that is valid, but can never have the effect that its author must have intended.
 public struct ConfigurationWarning: Sendable, Equatable {
     public enum Code: String, Sendable, CaseIterable {
-        /// A ring, rule or cascade drops a skill that the centre does not have.
+        /// A ring, rule or cascade drops a skill that does not exist.
         case unknownSkill
-        /// A ring opens for nobody, and asks no less.
+        /// A ring adds no agents and relaxes no requirement.
         case ringAddsNobody
-        /// A group that is to come in has no agents.
+        /// A group that routing would add has no agents.
         case emptyGroup
         /// A member's ring never opens.
         case memberBeyondRings
         /// A member has a ring in a queue without rings.
         case ringWithoutEffect
-        /// Interactions leave the queue before this is reached.
+        /// Interactions overflow before this step is reached.
         case afterOverflow
-        /// The pool of preferred agents is as large already.
+        /// Earlier rules already admit all of this rule's preferred agents.
         case preferredRuleAddsNobody
         case conditionNeverHolds
         case conditionAlwaysHolds
-        /// No member may have any of this medium.
+        /// No member's utilization allows this medium.
         case mediumNobodyTakes
-        /// A rule for a medium that does not come here.
+        /// A rule is for a medium that the queue does not take.
         case mediumNotTaken
-        /// Where work goes on, this medium is not taken.
+        /// The overflow or backup queue does not take this medium.
         case mediumLostOnTheWay
-        /// Where work goes on, there is nobody.
+        /// The overflow or backup queue has no members.
         case leadsToNobody
-        /// No agent behind the service line has this skill.
+        /// No member of the service line's queue has this skill.
         case skillNobodyHas
-        /// Callbacks are offered where nobody calls back.
+        /// A service line offers callbacks, but its queue has them disabled.
         case callbackNotOffered
-        /// The queue answers by itself, so that nobody declines.
+        /// The queue uses auto-answer, so no agent can decline.
         case declineWithoutEffect
-        /// A later step of the cascade asks no less than those before.
+        /// A step of the cascade relaxes nothing beyond the earlier steps.
         case stepWithoutEffect
-        /// The stage's backup is the queue itself, which is so anyway.
+        /// The stage's backup queue is the queue itself, which is the default.
         case backupIsItself
     }
 
     public let code: Code
-    /// JSON pointer into the document; behind `/members/` stands the agent.
+    /// A JSON pointer into the document. `/members/` is followed by the agent's id.
     public let pointer: String
     public let detail: String
 
@@ -50,7 +50,7 @@ public struct ConfigurationWarning: Sendable, Equatable {
 }
 
 extension CentreState {
-    /// What contradicts itself in a queue, with its members and whatever it names.
+    /// Returns the warnings for a queue, including its members and the documents that it names.
     public func warnings(in id: QueueID) -> [ConfigurationWarning] {
         guard let queue = effective(id) else { return [] }
         var found = offers(of: queue) + cascade(of: queue) + stages(of: queue, id) + media(of: queue, id)
@@ -68,7 +68,7 @@ extension CentreState {
         return found
     }
 
-    /// What contradicts itself in a service line.
+    /// Returns the warnings for a service line.
     public func warnings(inLine id: String) -> [ConfigurationWarning] {
         guard let line = serviceLines[id]?.document, let queue = effective(line.queue) else { return [] }
         let held = queue.members.compactMap { agents[$0.agent]?.document.skills }
@@ -178,7 +178,7 @@ extension CentreState {
         rules.enumerated().flatMap { index, rule in
             let pointer = "/routing/conditionalGroups/\(index)"
             var found = empty(rule.groups, "\(pointer)/groups")
-            // From 0 on, and in percent to 100.
+            // Metrics are at least 0, and percentages at most 100.
             let (isAbove, isBelow) = rule.isBeyondItsMetric
             if isAbove { found.append(.init(.conditionNeverHolds, pointer, "the metric is never such")) }
             if isBelow { found.append(.init(.conditionAlwaysHolds, pointer, "the metric is always such")) }
@@ -220,7 +220,7 @@ extension CentreState {
 }
 
 extension ConditionalRule {
-    /// Whether no value that the metric may have fulfils it, and whether each does.
+    /// Whether the condition holds for none of the metric's possible values, and whether it holds for all.
     fileprivate var isBeyondItsMetric: (never: Bool, always: Bool) {
         let highest = metric == .serviceLevel ? 100 : Double.infinity
         return switch comparison {

@@ -1,19 +1,19 @@
 public import Primitives
 
-/// What an interaction is among all of its customer's, on whatever channel (CE05, reporting).
+/// An interaction in relation to its customer's other interactions on all channels, for reports.
 public struct ContinuitySession: Sendable, Equatable {
-    /// The customer came back: when it began, something had ended in the days before, or something older was open.
+    /// Whether the customer came back: when the interaction began, another had ended recently or an older one was open.
     public let isReactive: Bool
-    /// What was applied last, to whichever interaction.
+    /// The treatment that was applied last, to any of the customer's interactions.
     public let lastTreatment: String?
-    /// What would be applied if the customer came again now, to the same queue by the same medium.
+    /// The treatment that would apply if the customer contacted the same queue again now, in the same medium.
     public let nextTreatment: String?
 
-    /// - Parameter customer: of merged ones, all as one; what is open at the one who stands for them counts as oldest.
+    /// - Parameter customer: combined with its merged customers. The primary's open conversations count as the oldest.
     public init(_ view: ConversationView, of customer: CustomerView, _ centre: CentreState, at now: Instant) {
         let (work, history) = (view.work, customer.history)
         let isOldest = history.open.first.map { $0 == view.id } ?? true
-        // Whom an agent calls has not come.
+        // An outbound contact is not a customer coming back.
         isReactive = !work.isOutbound && (!isOldest || history.hadContact(before: view.began))
         lastTreatment = history.lastTreatment
         nextTreatment = centre.treatment(

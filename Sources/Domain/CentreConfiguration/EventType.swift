@@ -1,9 +1,9 @@
 public import Primitives
 
-/// Why events of a type are kept, and for how long (GDPR, article 5).
+/// The purpose and retention of a type of journey event (GDPR, article 5).
 // api: blank=.init(purpose: "")
 public struct EventType: Sendable, Equatable, WireValue {  // wire: since=23
-    /// Days that anything is kept for at most.
+    /// The longest retention, in days.
     public static let longest = 3_650
 
     /// Why such events are kept.
@@ -18,7 +18,7 @@ public struct EventType: Sendable, Equatable, WireValue {  // wire: since=23
 }
 
 extension CentreState {
-    /// Whether somebody may still be told of it: by what was said when it came, and by what is said now.
+    /// Whether readers may still receive the event, under both its retention on arrival and the current retention.
     public func isKept(_ event: JourneyEvent, at now: Instant) -> Bool {
         if event.isOver(at: now) { return false }
         return eventTypes[event.type]?.document.end(from: event.time).map { $0 > now } ?? true

@@ -1,15 +1,15 @@
 public import Primitives
 
-/// A text for a customer with places for what is known of it, as in `Dear {{name|customer}}`.
+/// A text for a customer with placeholders for profile data, as in `Dear {{name|customer}}`.
 ///
-/// Behind `|` stands what is written where it is not known. What is put in can never be taken for more than a text: no line
-/// begins in it, and in HTML no tag.
+/// The text after `|` is the fallback for an unknown value. Inserted values are escaped, so they cannot start a new
+/// line or, in HTML, a tag.
 public struct MessageTemplate: Sendable, Equatable, WireValue {
     public enum Format: String, Sendable, CaseIterable {
         case text, html
     }
 
-    /// What is wrong with a template, for whoever wrote it.
+    /// A mistake in a template, described for its author.
     public struct Failure: Error, Equatable {
         public let detail: String
     }
@@ -36,7 +36,8 @@ public struct MessageTemplate: Sendable, Equatable, WireValue {
     }
 
     public static let longest = 4_096
-    /// Of what is put in: a name may be as long as a letter. What does not fit into the whole any more is left out.
+    /// Limits for one inserted value and for all together, because a name can be arbitrarily long. Values beyond the
+    /// total are omitted.
     private static let (longestValue, longestValues) = (500, 32_768)
 
     public let source: String
@@ -69,7 +70,7 @@ public struct MessageTemplate: Sendable, Equatable, WireValue {
 
     func text(for profile: CustomerProfile?, in queue: QueueID) -> String {
         var remaining = Self.longestValues
-        // It was read before it was kept.
+        // The template was validated before it was stored.
         return ((try? parts()) ?? []).reduce(into: "") { text, part in
             switch part {
             case .text(let own): text += own

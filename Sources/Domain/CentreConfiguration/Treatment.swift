@@ -1,8 +1,8 @@
 public import Primitives
 
-/// How interactions of customers of whom something is known are treated (CE05, BL2 and BL3).
+/// A rule that adjusts routing and messages for matching customers.
 ///
-/// The first one in order that fits is applied, and no other.
+/// Only the first matching treatment, in order, is applied.
 // api: blank=.init(name: "")
 public struct Treatment: Sendable, Equatable, WireValue {  // wire: since=23
     public static let conditionLimit = 20
@@ -41,7 +41,7 @@ public struct Treatment: Sendable, Equatable, WireValue {  // wire: since=23
 
     public init(name: String) { self.name = name }
 
-    /// - Parameter facts: nil where nobody knows whose it is.
+    /// - Parameter facts: nil if the customer is unknown.
     func fits(_ work: NewConversation, _ facts: CustomerFacts?) -> Bool {
         let isMeant = media.isEmpty ? work.media != .workitem : media.contains(work.media)
         guard isMeant, queues.isEmpty || queues.contains(work.queue) else { return false }
@@ -50,11 +50,11 @@ public struct Treatment: Sendable, Equatable, WireValue {  // wire: since=23
 }
 
 extension Treatment {
-    /// What has to be known of a customer.
+    /// A condition on a customer's data.
     public struct Condition: Sendable, Equatable, WireValue {
         public enum Fact: String, Sendable, CaseIterable {
             case segment
-            /// What is known of the customer beside that, by its name.
+            /// A profile attribute, selected by name.
             case attribute
             /// The treatment that was applied last.
             case lastTreatment
@@ -71,11 +71,11 @@ extension Treatment {
         public static let valueLimit = 100
 
         public let fact: Fact
-        /// Of the attribute.
+        /// The attribute's name.
         public let name: String?
-        /// Of a text: one of these.
+        /// For a text fact: the accepted values.
         public let values: [String]
-        /// Of a number: from here to there.
+        /// For a numeric fact: the inclusive bounds.
         public let minimum: Int64?
         public let maximum: Int64?
 
@@ -121,14 +121,14 @@ extension Treatment {
     }
 }
 
-/// What rules may know of a customer when an interaction comes; that one is none of them.
+/// The customer data that rules can use when an interaction arrives. The counts exclude that interaction.
 public struct CustomerFacts: Sendable, Equatable {
     public var profile: CustomerProfile
-    /// Of the last days, ended.
+    /// The contacts that ended recently.
     public var contacts: Int
-    /// Of these, those in which the customer gave up.
+    /// Those of `contacts` that the customer abandoned.
     public var abandoned: Int
-    /// Not ended.
+    /// The open conversations.
     public var pending: Int
     public var lastTreatment: String?
 
@@ -142,7 +142,7 @@ public struct CustomerFacts: Sendable, Equatable {
 
 extension CentreState {
     /// The id of the first treatment that fits.
-    /// - Parameter facts: nil where nobody knows whose it is.
+    /// - Parameter facts: nil if the customer is unknown.
     public func treatment(of work: NewConversation, _ facts: CustomerFacts?) -> String? {
         treatments.filter { $0.value.document.fits(work, facts) }
             .min { ($0.value.document.order, $0.key) < ($1.value.document.order, $1.key) }?.key
@@ -160,7 +160,7 @@ extension CentreState {
         work.treatment = applied
         work.routing.agentMessage = applied.agentMessage
         work.routing.priority = Int32(clamping: Int64(work.routing.priority) + Int64(priority ?? treatment.priority))
-        // What the interaction says itself is meant for it alone.
+        // The interaction's own skills and target take precedence over the treatment's.
         let own = Set(work.routing.skills.map(\.skill))
         let added = treatment.skills.filter { !own.contains($0.skill) }
         work.routing.skills += added.prefix(RoutingRequest.skillLimit - work.routing.skills.count)

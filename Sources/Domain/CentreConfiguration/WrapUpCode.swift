@@ -1,6 +1,6 @@
 public import Primitives
 
-/// What agents may say that a contact was about; queues name it by its id.
+/// A subject or outcome that an agent can record for a contact. Queues refer to it by id.
 // api: blank=.init(name: "")
 public struct WrapUpCode: Sendable, Equatable, WireValue {  // wire: since=23
     public var name: String  // api: .name required

@@ -3,24 +3,24 @@ internal import NodeLog
 internal import Primitives
 public import Routing
 
-/// Reads what a cluster keeps for long, page by page, while it goes on working: its configuration, its customers with all that has
-/// happened, and its conversations with their messages.
+/// Exports a cluster's long-lived data page by page, while the cluster keeps running: the configuration, customers with
+/// their journeys, and conversations with their messages.
 ///
-/// Each thing is as it was when its page was read. What waits and who talks is no part of it but by its conversation, which waits
-/// anew when it comes back.
+/// Each entity is exported as it was when its page was read. Queues' tickets and agents' slots are not exported: an
+/// open conversation is queued again when it is restored.
 public struct BackupReader: Sendable {
-    /// Entities of one page: each page looks at all that there are.
+    /// Each page needs a scan of all entities, so a page lists many.
     private static let entitiesPerPage = 500
-    /// Entities that are read at once.
+    /// The number of entities that are read concurrently.
     private static let concurrentReads = 25
-    /// Events that are read at once.
+    /// The number of archive entries in one read.
     private static let eventsPerPage = 200
-    /// A page ends behind so many bytes.
+    /// A page ends once it exceeds this size.
     private static let bytesPerPage = 1 << 20
-    /// A journey or a transcript is cut into records of about so many.
+    /// The approximate size of the records into which a journey or transcript is split.
     private static let recordBytes = 128 << 10
 
-    /// Records of one entity, and where more of them are.
+    /// Records of one entity, and the position of its remaining archive entries.
     private typealias Part = (records: [BackupRecord], rest: BackupPlace.Rest?)
 
     private let system: TandemSystem
@@ -29,8 +29,8 @@ public struct BackupReader: Sendable {
 
     public init(_ system: TandemSystem) { self.system = system }
 
-    /// The records behind a place, and where the next ones are; nil behind the last one.
-    /// - Throws: ``CallError`` when a shard does not answer.
+    /// Returns the records after a position, and the position of the next page, which is nil after the last page.
+    /// - Throws: ``CallError`` if a shard does not reply.
     public func page(after place: BackupPlace) async throws -> (records: [BackupRecord], next: BackupPlace?) {
         if let rest = place.rest, place.part != .documents {
             let part =
@@ -52,7 +52,8 @@ public struct BackupReader: Sendable {
         case .customers:
             return try await entities(.customer, place, then: nil) { key in try await customer(CustomerID(key)) }
         case .conversations:
-            // Before their customers: whoever has one in the backup is there with it, and with what the journey says of it.
+            // Export conversations before customers. The backup then has each conversation's customer, with the journey
+            // events of that conversation.
             let next = BackupPlace(node.format >= .v24 ? .workItems : .customers)
             return try await entities(.conversation, place, then: next) { try await conversation(ConversationID($0)) }
         case .workItems:
@@ -63,7 +64,8 @@ public struct BackupReader: Sendable {
         }
     }
 
-    /// The keys behind a name: of customers, then of conversations; without those who were or are to be forgotten.
+    /// Returns a page of keys after the given name: customers' keys first, then conversations' keys. Omits holders that
+    /// are erased or have a pending erasure.
     public func keys(after: String) async throws -> (keys: [(KeyHolder, CustomerKeys)], next: String?) {
         let erasing = Set(try await system.erasures.pending().erasures.flatMap(\.customers))
         let areCustomers = !after.hasPrefix(KeyHolder.conversations)
@@ -85,7 +87,7 @@ public struct BackupReader: Sendable {
         return keys.lasting.isEmpty ? nil : keys
     }
 
-    /// What was lost with its shard counts as forgotten: no erasure would find it.
+    /// A conversation that was lost with its shard counts as erased, because no erasure could find its key.
     private func isRetained(_ holder: KeyHolder, without erasing: Set<CustomerID>) async throws -> Bool {
         switch holder {
         case .customer(let id): !erasing.contains(id)
@@ -103,7 +105,7 @@ public struct BackupReader: Sendable {
         return (records, BackupPlace(.documents, after: "\(version)"))
     }
 
-    /// A page of entities, in the order of their keys; it ends behind one of which more is to come.
+    /// Returns a page of entities in key order. The page ends early after an entity that has more archive entries.
     private func entities(
         _ kind: EntityKind, _ place: BackupPlace, then next: BackupPlace?,
         read: @escaping @Sendable (String) async throws -> Part
@@ -137,7 +139,7 @@ public struct BackupReader: Sendable {
 
     // MARK: records
 
-    /// The keys that seal a record, and whose they are.
+    /// The keys that seal a record, and their holder.
     private typealias Owner = (holder: KeyHolder, keys: CustomerKeys)
 
     private func record(_ kind: BackupRecord.Kind, of key: String, _ content: [UInt8], _ owner: Owner?) -> BackupRecord
@@ -146,7 +148,7 @@ public struct BackupReader: Sendable {
         return BackupRecord(kind, id: key, holder: owner?.holder, content: sealed ?? content)
     }
 
-    /// A page of what an entity has put aside, and where older things are.
+    /// Returns a page of an entity's archive, and the position of its older entries.
     private func archive(
         _ kind: BackupRecord.Kind, of entity: EntityID, before rest: BackupPlace.Rest,
         in transcript: Transcript? = nil, _ owner: Owner?
@@ -172,7 +174,7 @@ public struct BackupReader: Sendable {
             writer.write(items)
             return record(kind, of: entity.key, writer.bytes, owner)
         }
-        // A node ends a page early where it is long.
+        // The node returns fewer entries than requested if they are large.
         let isWhole = entries.count < Self.eventsPerPage && parts.count < 2
         return (records, isWhole ? nil : entries.last.map { .init(time: $0.place.time, number: $0.place.number) })
     }
@@ -180,7 +182,8 @@ public struct BackupReader: Sendable {
     // MARK: customers
 
     private func customer(_ id: CustomerID) async throws -> Part {
-        // It may have been forgotten since it was listed. The keys come first: those that are made after an erasure seal nothing.
+        // The customer may have been erased since it was listed. Read the keys first, so that keys created after an
+        // erasure never seal any data.
         guard let keys = try await store.sealingKeys(of: id),
             let state = try await system.customer(id).exportState()
         else { return ([], nil) }
@@ -196,11 +199,12 @@ public struct BackupReader: Sendable {
 
     // MARK: conversations
 
-    /// - Parameter rest: where its messages go on; nil: it begins with the conversation itself.
+    /// - Parameter rest: the position at which its messages continue, or nil to start with the conversation's state.
     private func conversation(_ id: ConversationID, before rest: BackupPlace.Rest? = nil) async throws -> Part {
         guard let first = try await system.copy(of: id) else { return ([], nil) }
         let sealing = try await self.owner(of: first.state)
-        // Again, since it forgets before keys go: those that are made after an erasure seal nothing.
+        // Read it again. A conversation is erased before its keys are finally deleted, so this check ensures that keys
+        // created after an erasure never seal any data.
         guard let copy = try await system.copy(of: id) else { return ([], nil) }
         let owner = copy.state.isErased ? nil : sealing
         let own =
@@ -211,16 +215,16 @@ public struct BackupReader: Sendable {
             return (own + history.records, history.rest)
         }
         guard let transcript = copy.state.transcript else { return (own, nil) }
-        // No message that the copy has not counted: its number would be given again.
+        // Export no message that is newer than the exported state, because its number would be reused after a restore.
         let end = rest ?? .init(time: transcript.last.microseconds, number: .max)
         let messages = try await archive(.transcript, of: id.entity, before: end, in: transcript, owner)
         return (own + messages.records, messages.rest)
     }
 
-    /// Returns its verified customer, or else the conversation itself; nil if it was erased.
+    /// Returns the key holder: the verified customer, or else the conversation itself. Nil if it was erased.
     private func owner(of conversation: ConversationState) async throws -> Owner? {
         guard !conversation.isErased else { return nil }
-        // One who is named and not there was lost with its shard.
+        // If the linked customer does not exist, it was lost with its shard.
         if let id = conversation.work?.verifiedCustomer, let keys = try await store.sealingKeys(of: id) {
             return (.customer(id), keys)
         }

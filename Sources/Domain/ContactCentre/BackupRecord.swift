@@ -1,7 +1,9 @@
 public import Primitives
 
-/// One thing of a backup. What concerns somebody is sealed with a key that a backup keeps apart: a key that is thrown away
-/// takes everything with it, however many copies there are.
+/// One record of a backup.
+///
+/// Personal data is sealed with a key that the backup stores separately. Destroying that key makes every copy of the
+/// record unreadable.
 public struct BackupRecord: Sendable, Equatable {
     public enum Kind: String, Sendable, CaseIterable {
         /// A document of the configuration.
@@ -9,10 +11,10 @@ public struct BackupRecord: Sendable, Equatable {
         /// A chunk of a schema or table, or a table's usage. Since format 24.
         case ruleData
         case customer
-        /// Some of what has happened with a customer, the oldest first.
+        /// A part of a customer's journey, oldest first.
         case journey
         case conversation
-        /// Some of the messages of a conversation, the oldest first.
+        /// A part of a conversation's messages, oldest first.
         case transcript
         /// A work item with a worktype. Since format 24.
         case workItem
@@ -21,9 +23,10 @@ public struct BackupRecord: Sendable, Equatable {
     }
 
     public let kind: Kind
-    /// Of the customer or the conversation; what a document is called.
+    /// The id of the customer or conversation, or the name of the document.
     public let id: String
-    /// With whose key the content is sealed; nil where it concerns nobody: a document, or a conversation that has forgotten.
+    /// The holder of the key that seals the content. Nil if there is no personal data, as in a document or an erased
+    /// conversation.
     public let holder: KeyHolder?
     public let content: [UInt8]
 
@@ -32,7 +35,7 @@ public struct BackupRecord: Sendable, Equatable {
     }
 }
 
-/// Where a backup goes on: behind this place in this part of it.
+/// The cursor of a backup: the next page starts after this position.
 public struct BackupPlace: Sendable, Equatable, WireValue {
     public enum Part: UInt8, Sendable {
         case documents = 0
@@ -43,9 +46,9 @@ public struct BackupPlace: Sendable, Equatable, WireValue {
     }
 
     public var part: Part
-    /// A key; of documents, a version.
+    /// An entity's key, or a configuration version in the `documents` part.
     public var after = ""
-    /// Within what the entity `after` has put aside: before this time and number.
+    /// The position in the archive of the entity `after`. The next page has the entries before this time and number.
     var rest: Rest?
 
     struct Rest: Sendable, Equatable {

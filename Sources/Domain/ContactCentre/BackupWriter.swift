@@ -3,15 +3,15 @@ internal import NodeLog
 public import Primitives
 public import Routing
 
-/// Gives a cluster what a backup has. Nothing that is there already is changed.
+/// Restores the records of a backup into a cluster, without changing anything that already exists.
 public struct BackupWriter: Sendable {
     public enum Outcome: Sendable, Equatable {
         case restored
-        /// The cluster has one of that name; it stays as it is.
+        /// The cluster already has an entity or document with this name, which is left unchanged.
         case known
-        /// The cluster has erased the conversation, though whoever restores still has its key.
+        /// The cluster has erased the conversation, although the caller still has its key.
         case forgotten
-        /// Nothing was done.
+        /// Nothing was changed.
         case refused(String)
     }
 
@@ -21,8 +21,8 @@ public struct BackupWriter: Sendable {
     /// - Parameter author: named in the audit of the restored configuration.
     public init(_ system: TandemSystem, author: ChangeAuthor) { (self.system, self.author) = (system, author) }
 
-    /// - Parameter keys: those of the record's holder; nil where it has none, or was forgotten since.
-    /// - Throws: ``CallError`` when the shard does not answer.
+    /// - Parameter keys: the keys of the record's holder; nil if it has no holder, or the holder has since been erased.
+    /// - Throws: ``CallError`` if the shard does not reply.
     public func restore(_ record: BackupRecord, keys: CustomerKeys?) async throws -> Outcome {
         if case .conversation(let id) = record.holder, try await system.copy(of: id)?.state.isErased ?? false {
             return .forgotten
@@ -46,7 +46,7 @@ public struct BackupWriter: Sendable {
         case .customer:
             guard let keys, let state = open(record, keys) else { return Self.sealed }
             guard KeyHolder(name: record.id).customer != nil else { return .refused("No customer has such an id") }
-            // First, so that nobody makes others for it.
+            // Restore the keys first, so that no other request creates different keys for this customer.
             guard try await KeyStore(system).restore(keys, of: CustomerID(record.id)) else {
                 return .refused("The cluster has other keys for this customer, or these are none")
             }
@@ -82,7 +82,8 @@ public struct BackupWriter: Sendable {
         }
     }
 
-    /// What the entity has not put aside of these; another backup may have had some of them. Nil where they cannot be read.
+    /// Returns the entries in `content` that the entity's archive lacks; another backup may have restored some already.
+    /// Returns nil if `content` cannot be decoded.
     private func missing(_ content: [UInt8], of entity: EntityID) async throws -> [Archived]? {
         var reader = ByteReader(content)
         guard var items = try? reader.readList(Archived.self, limit: ProtocolLimits.archiveBatch),
@@ -103,7 +104,7 @@ public struct BackupWriter: Sendable {
     private static let unreadable = Outcome.refused("The content is not what this version writes")
     private static let sealed = Outcome.refused("The content is sealed, and this is not its key")
 
-    /// Of what may be unsealed.
+    /// Returns the content of a record that may or may not be sealed.
     private func content(of record: BackupRecord, _ keys: CustomerKeys?) -> [UInt8]? {
         record.holder == nil ? record.content : keys.flatMap { open(record, $0) }
     }

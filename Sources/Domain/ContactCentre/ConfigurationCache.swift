@@ -3,20 +3,21 @@ public import Primitives
 public import Routing
 internal import Synchronization
 
-/// Follows the centre's log on one node: keeps a copy for reading, and tells the queues and agents that this node
-/// leads what concerns them, as logged commands with the configuration version.
+/// A node's cache of the configuration.
 ///
-/// Woken by the centre's notices, and each second in case one was lost.
+/// It also sends changed settings to the queues and agents that this node leads, as logged commands with the
+/// configuration version. It fetches changes when the configuration entity publishes an event, and once a second in
+/// case an event was lost.
 public final class ConfigurationCache: Sendable {
     private struct State {
         var copy = CentreState(key: CentreState.key)
         var isLoaded = false
         var isFetching = false
         var needsRefetch = false
-        /// The shards that this node led when it last looked.
+        /// The shards that this node led at the last poll.
         var led: Set<ShardID> = []
         var observer: (@Sendable (Set<AgentID>) -> Void)?
-        /// The rules of the schedules' zones when it last looked.
+        /// The rules of the schedules' time zones at the last poll.
         var zoneRules: [String: ZoneOffsets] = [:]
     }
 
@@ -29,17 +30,17 @@ public final class ConfigurationCache: Sendable {
     private let zones: @Sendable (String) -> ZoneOffsets?
     private let state = Mutex(State())
 
-    /// - Parameter zones: what is known of a time zone by its IANA name.
+    /// - Parameter zones: returns the UTC offsets of a time zone, given its IANA name.
     public init(node: ClusterNode, zones: @escaping @Sendable (String) -> ZoneOffsets?) {
         (self.node, self.zones) = (node, zones)
         receptions = ReceptionCache(zones: zones)
         lines = LineAnnouncer(node: node, receptions: receptions)
     }
 
-    /// The configuration as this node knows it: behind the centre by one message at most.
+    /// The cached configuration, which lags the configuration entity by at most one message.
     public var current: CentreState { state.withLock { $0.copy } }
 
-    /// False until the centre has answered for the first time: the copy then says nothing.
+    /// False until the configuration entity has replied once. Until then ``current`` is empty and must not be trusted.
     public var isLoaded: Bool { state.withLock { $0.isLoaded } }
 
     /// Sets the function that receives newly deleted agents, after ``current`` reflects their deletion.
@@ -47,7 +48,7 @@ public final class ConfigurationCache: Sendable {
         state.withLock { $0.observer = observer }
     }
 
-    /// Starts following. Call once, after the node has started.
+    /// Starts fetching changes. Call once, after the node has started.
     public func start() {
         let centre = EntityID(.centre, CentreState.key)
         let shard = node.settings.map.shard(of: centre)
@@ -68,7 +69,8 @@ public final class ConfigurationCache: Sendable {
         node.world.loops[0].schedule(after: Self.retry) { [weak self] in self?.poll() }
     }
 
-    /// A new leader tells its entities anew: the one before may have ended half-way.
+    /// Configures all entities of the shards that this node has started to lead, because the previous leader may have
+    /// stopped partway.
     private func configureTakenOver() {
         let map = node.settings.map
         let led = Set((0..<map.shardCount).map { ShardID($0) }.filter { node.leader(of: $0) == node.id })
@@ -132,9 +134,10 @@ public final class ConfigurationCache: Sendable {
         let (before, after) = state.withLock { state -> (CentreState, CentreState) in
             let before = state.copy
             state.isLoaded = true
-            // A centre that lost its log knows less than this copy: keep it until there is something newer.
+            // A configuration entity that lost its log has an older version than this cache. Keep the cached copy until
+            // a newer version arrives.
             guard version > before.version else { return (before, before) }
-            // There may be more than one answer holds.
+            // There may be more changes than fit into one reply.
             state.needsRefetch = true
             for change in changes { state.copy.apply(change, at: .zero) }
             return (before, state.copy)
@@ -167,7 +170,7 @@ public final class ConfigurationCache: Sendable {
         }
     }
 
-    /// Tells an entity of this node until it has heard; a newer version makes an older one harmless.
+    /// Retries the command until it succeeds. A late retry is harmless, because entities ignore older versions.
     private func configure(_ command: any EntityCommand, _ entity: EntityID) {
         node.submit(command, to: entity) { [weak self] result in
             guard let self, case .failure = result else { return }

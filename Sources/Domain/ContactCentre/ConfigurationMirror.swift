@@ -3,10 +3,10 @@ internal import Primitives
 public import Routing
 internal import Synchronization
 
-/// The configuration exactly as the centre has it, kept between reads so that only changes travel.
+/// An exact copy of the configuration entity, retained between reads so that only changes are transferred.
 ///
-/// Unlike the follower's copy, which keeps what a centre without its log has lost, this one forgets it too: a file that
-/// is applied again finds what is missing.
+/// If the configuration's log is lost, ``ConfigurationCache`` retains the lost documents. This copy drops them, so that
+/// applying a configuration file again detects what is missing.
 public final class ConfigurationMirror: Sendable {
     private struct Copy {
         var state = CentreState(key: CentreState.key)
@@ -18,16 +18,16 @@ public final class ConfigurationMirror: Sendable {
 
     public init(system: TandemSystem) { self.system = system }
 
-    /// The configuration as of a moment during this call.
+    /// Returns the configuration as it was at some moment during this call.
     public func read() async throws -> CentreState {
         let known = copy.withLock { $0 }
         if let state = try await read(from: known) { return state }
-        // The centre began anew: nothing of the copy counts.
+        // The configuration's log was lost and has restarted, so discard the copy.
         if let state = try await read(from: Copy()) { return state }
         throw CallError.notExecuted(.overloaded)
     }
 
-    /// - Returns: nil when the copy is of another life of the centre.
+    /// - Returns: nil if the copy comes from an earlier log of the configuration.
     private func read(from known: Copy) async throws -> CentreState? {
         let (changes, version, origin) = try await system.centre.changes(since: known.state.version)
         guard origin == known.origin || known.state.version == 0 else { return nil }
@@ -40,7 +40,7 @@ public final class ConfigurationMirror: Sendable {
             let isNewer = (origin, result.state.version) > (copy.origin, copy.state.version)
             if isNewer { copy = result }
         }
-        // An answer near its limit may not be all there is.
+        // A reply near the size limit may be incomplete.
         let size = changes.reduce(0) { $0 + $1.encoded.count }
         return size > CentreState.replyLimit / 2 ? try await read(from: result) : result.state
     }

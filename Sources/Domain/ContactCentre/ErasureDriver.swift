@@ -3,17 +3,19 @@ internal import NodeLog
 internal import Primitives
 internal import Routing
 
-/// Forgets customers as the list of erasures says: first in all entities, then on all disks.
+/// Carries out the pending erasures: first in all entities, then on all disks.
 ///
-/// Each node has one; the one that leads the list's shard works. Every step may be done again, so that another node can go on where
-/// one was lost.
+/// Every node runs a driver, but only the leader of the erasure list's shard acts. Every step is idempotent, so another
+/// node can continue after a failover.
 public struct ErasureDriver: Sendable {
     private static let pause = Duration.seconds(1)
-    /// What disks are at: others wait, or none would ever end.
+    /// The disk purge in progress. Later erasures wait for the next purge; otherwise a purge might never finish.
     private struct Order {
-        /// The last step of those for which it is. One that was held up and comes later has a higher one: it is for the next order.
+        /// The highest erasure step that this purge covers. A delayed erasure gets a higher step, and so belongs to the
+        /// next purge.
         let number: UInt64
-        /// How often all nodes have said that nothing is on the way: a shard may have moved past the first question.
+        /// The number of consecutive rounds in which all nodes reported no messages in flight. One round is not enough,
+        /// because a shard can move between nodes during it.
         var settled = 0
     }
 
@@ -21,12 +23,12 @@ public struct ErasureDriver: Sendable {
     private let delayed: @Sendable (any Error) -> Void
     private var node: ClusterNode { system.node }
 
-    /// - Parameter delayed: told what holds it up, once for each reason; it goes on trying.
+    /// - Parameter delayed: receives the error that blocks progress, once for each reason. The driver keeps retrying.
     public init(system: TandemSystem, delayed: @escaping @Sendable (any Error) -> Void) {
         (self.system, self.delayed) = (system, delayed)
     }
 
-    /// Works until the task is cancelled.
+    /// Runs until the task is cancelled.
     public func run() async {
         var order: Order?
         var reason: String?
@@ -36,7 +38,7 @@ public struct ErasureDriver: Sendable {
                     order = try await advance(order)
                     reason = nil
                 } catch {
-                    // Whatever does not answer now is asked again.
+                    // The next round retries whatever failed.
                     if reason != "\(error)" { delayed(error) }
                     reason = "\(error)"
                 }
@@ -62,7 +64,7 @@ public struct ErasureDriver: Sendable {
                 guard let own = try await erase(customer, in: erasure.number, with: pending.flatMap(\.customers)) else {
                     break erasing
                 }
-                // Last: keys are made only for a customer who is there.
+                // Delete the keys last: new keys are created only for a customer that exists.
                 if own.isEmpty { try await KeyStore(system).erase(.customer(customer)) }
                 open.formUnion(own)
             }
@@ -100,9 +102,9 @@ public struct ErasureDriver: Sendable {
         return false
     }
 
-    /// Takes what is known of a customer from its conversations, then from itself.
-    /// - Parameter others: all who are to be forgotten.
-    /// - Returns: conversations that go on; nothing is taken from the customer before they have ended. Nil if the
+    /// Erases a customer's data from its conversations, and then the customer itself.
+    /// - Parameter others: all customers with a pending erasure.
+    /// - Returns: the conversations that are still open; the customer is not erased until they have ended. Nil if the
     ///   list cannot retain more identifiers until participants confirm earlier erasures.
     private func erase(
         _ id: CustomerID, in erasure: UInt64, with others: [CustomerID]
@@ -111,7 +113,8 @@ public struct ErasureDriver: Sendable {
         guard let view = try await customer.view() else { return [] }
         var open: Set<ConversationID> = []
         let (named, begun) = try await conversations(of: view)
-        // One that has begun in the journey is nobody's where a backup of before its linking has brought it back.
+        // A conversation that started in this journey can be anonymous, if it was restored from a backup taken before
+        // it was linked.
         let anonymous = begun.union(try await system.conversations(mentioning: view.identifiers, heldBy: others))
         for conversation in named.union(anonymous) {
             let isDone = try await erase(conversation, of: anonymous.contains(conversation) ? [id, nil] : [id])
@@ -130,27 +133,29 @@ public struct ErasureDriver: Sendable {
         return []
     }
 
-    /// Takes from a conversation what was written in it, and from the key store what opens it in backups.
-    /// - Parameter owners: whose it may be, nil for nobody's. Anybody else's stays as it is.
-    /// - Returns: false while it goes on.
+    /// Erases a conversation's personal data, and deletes the key that decrypts it in backups.
+    /// - Parameter owners: the customers that it may belong to, with nil for anonymous. A conversation of any other
+    ///   customer is left unchanged.
+    /// - Returns: false while the conversation is open.
     private func erase(_ id: ConversationID, of owners: [CustomerID?]) async throws -> Bool {
         let store = KeyStore(system)
         if let state = try await system.copy(of: id)?.state, !state.isErased {
             let owner = state.work?.identification.customer
             guard owners.contains(owner) else { return true }
             guard state.canErase else { return false }
-            // Before: once it has forgotten, no address leads to it, and a node that goes on here would not find its key.
+            // Delete the key first. No identifier leads to an erased conversation, so a node that took over after the
+            // next step could not find the key.
             try await store.erase(.conversation(id))
             try await system.conversation(id).erase(ownedBy: owner)
-            // It may have been reopened or linked meanwhile: the next round sees what it is.
+            // It may have been reopened or linked in the meantime. The next round checks it again.
             guard try await system.copy(of: id)?.state.isErased ?? true else { return false }
         }
-        // And after: a backup may have made another key in between.
+        // Delete the key afterwards too, because a backup may have created another one in between.
         try await store.erase(.conversation(id))
         return true
     }
 
-    /// Those that any event of the journey names, and those that have begun in it.
+    /// Returns the conversations that any journey event names, and those whose start event is in the journey.
     private func conversations(
         of customer: CustomerView
     ) async throws -> (named: Set<ConversationID>, begun: Set<ConversationID>) {
@@ -170,10 +175,10 @@ public struct ErasureDriver: Sendable {
         }
     }
 
-    /// - Returns: whether no disk holds anything from before any more.
+    /// - Returns: whether all disks are now free of the data from before the erasure.
     private func purge(_ number: UInt64) async throws -> Bool {
         var commits = [UInt64](repeating: 0, count: node.map.groupCount)
-        // The leader of each group is among them, or this fails.
+        // The nodes include every group's leader; if one is unreachable, this throws.
         for peer in node.map.nodes {
             for report in try await node.shardReports(of: peer) where report.shard.number < commits.count {
                 commits[Int(report.shard.number)] = max(commits[Int(report.shard.number)], report.commit)
@@ -183,7 +188,7 @@ public struct ErasureDriver: Sendable {
         return try await all { try await node.purge(order, on: $0) }
     }
 
-    /// Asks each node, also behind one that says no.
+    /// Returns whether every node returns true. Calls all nodes, even after one has returned false.
     private func all(_ request: (NodeID) async throws -> Bool) async throws -> Bool {
         var areAll = true
         for peer in node.map.nodes { areAll = try await request(peer) && areAll }

@@ -1,18 +1,19 @@
 public import Routing
 
-/// Whose keys in the ``KeyStore`` seal something.
+/// The owner of a set of keys in the ``KeyStore``.
 public enum KeyHolder: Sendable, Hashable {
     case customer(CustomerID)
-    /// One that was nobody's when a backup was taken. It may turn out to be anybody's, so its key goes when it forgets itself.
+    /// A conversation that was anonymous when a backup was taken. It may be linked to any customer later, so its key is
+    /// deleted when the conversation itself is erased.
     case conversation(ConversationID)
 
-    /// The names of all conversations begin so, and no customer's.
+    /// The prefix of every conversation's name. No customer's name has it.
     static let conversations = "conversation/"
 
     public var customer: CustomerID? { if case .customer(let id) = self { id } else { nil } }
     public var conversation: ConversationID? { if case .conversation(let id) = self { id } else { nil } }
 
-    /// In the key store.
+    /// The holder's name in the key store.
     var name: String {
         switch self {
         case .customer(let id): id.key

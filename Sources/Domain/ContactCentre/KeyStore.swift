@@ -2,12 +2,12 @@ public import Cluster
 internal import Primitives
 public import Routing
 
-/// Seals and opens with the keys of customers, which a Raft group of their own keeps (``DataKeysState``).
+/// Encrypts and decrypts with customers' keys, which a separate Raft group stores (``DataKeysState``).
 ///
-/// What is sealed here reaches the customer's shard sealed, so no other log has it or its key. Each method throws ``CallError`` when the
-/// group does not answer.
+/// Data is sealed before it is sent to the customer's shard, so no other log contains the plaintext or the key. Every
+/// method throws ``CallError`` if the group does not reply.
 public struct KeyStore: Sendable {
-    /// No customer has this id, so backups and erasures pass its key over.
+    /// No customer has this id, so backups and erasures skip its key.
     private static let tickets = CustomerID("stream-tickets")
 
     private let system: TandemSystem
@@ -15,7 +15,8 @@ public struct KeyStore: Sendable {
 
     public init(_ system: TandemSystem) { self.system = system }
 
-    /// Another one after the store was lost and has begun anew: drawn from a key that is no customer's, and seals nothing.
+    /// Returns a number that changes if the key store is lost and restarts. It is the hash of a key that belongs to no
+    /// customer and seals nothing.
     public func origin() async throws -> UInt64 {
         StableHash.of(try await makeKeys(of: .customer(CustomerID("origin"))).lasting)
     }
@@ -30,14 +31,15 @@ public struct KeyStore: Sendable {
         return key.isEmpty ? nil : key
     }
 
-    /// Empty ones where nothing of the customer was ever sealed, or it was forgotten.
+    /// Returns empty keys if none of the customer's data was ever sealed, or if the customer was erased.
     public func keys(of customer: CustomerID) async throws -> CustomerKeys { try await keys(of: .customer(customer)) }
 
     func keys(of holder: KeyHolder) async throws -> CustomerKeys {
         try await withoutRequestKey { try await system.dataKeys(of: holder).view() }
     }
 
-    /// Nil where there is no such customer. Two reads and a commit for a key that is new, else one read.
+    /// Returns the sealed event, or nil if the customer does not exist. Costs one read, or two reads and a commit if a
+    /// new key is needed.
     public func seal(_ event: JourneyEvent, for customer: CustomerID) async throws -> JourneyEvent? {
         guard !event.attributes.isEmpty else { return event }
         return try await keys(for: customer, from: event.time, until: event.until).map {
@@ -45,7 +47,7 @@ public struct KeyStore: Sendable {
         }
     }
 
-    /// The customer with its last events opened.
+    /// Returns the customer with its recent events decrypted.
     public func open(_ customer: CustomerView) async throws -> CustomerView {
         guard customer.history.events.contains(where: \.isSealed) else { return customer }
         let local = customer.opened(with: await localKeys(of: customer.id), by: sealer)
@@ -53,24 +55,25 @@ public struct KeyStore: Sendable {
         return customer.opened(with: try await keys(of: customer.id), by: sealer)
     }
 
-    /// Those of this node's replica, without a word to anybody. What they do not open is for ``keys(of:)``.
+    /// Returns the keys in this node's replica, without a remote call. Use ``keys(of:)`` for data that they cannot
+    /// decrypt.
     public func localKeys(of customer: CustomerID) async -> CustomerKeys {
         await system.node.replica(of: DataKeysState.id(of: customer), as: DataKeysState.self)?.keys ?? CustomerKeys()
     }
 
-    /// With the lasting key, made if need be; nil where there is no such customer.
+    /// Returns the keys, and creates the permanent key if necessary. Returns nil if the customer does not exist.
     func sealingKeys(of customer: CustomerID) async throws -> CustomerKeys? {
         try await keys(for: customer, from: .zero, until: nil)
     }
 
-    /// With the one key of a conversation, made if need be.
+    /// Returns a conversation's only key, and creates it if necessary.
     func sealingKeys(of conversation: ConversationID) async throws -> CustomerKeys {
         let known = try await keys(of: .conversation(conversation))
         return known.lasting.isEmpty
             ? try await makeKeys(of: .conversation(conversation)) : known
     }
 
-    /// - Returns: whether these are the customer's keys now; false where it has others.
+    /// - Returns: whether these are now the customer's keys; false if it already has different ones.
     func restore(_ keys: CustomerKeys, of customer: CustomerID) async throws -> Bool {
         try await withoutRequestKey { try await system.dataKeys(of: .customer(customer)).restore(keys) }.lasting
             == keys.lasting
@@ -83,7 +86,7 @@ public struct KeyStore: Sendable {
     private func keys(for customer: CustomerID, from time: Instant, until: Instant?) async throws -> CustomerKeys? {
         let known = try await keys(of: customer)
         if !known.lasting.isEmpty, known.missingTermEnd(from: time, until: until) == nil { return known }
-        // Or anybody could fill the store with the keys of nobody.
+        // Without this check, a client could fill the store with keys for customers that do not exist.
         guard try await withoutRequestKey({ try await system.customer(customer).view() }) != nil else { return nil }
         return try await makeKeys(of: .customer(customer), from: time, until: until)
     }
@@ -94,7 +97,7 @@ public struct KeyStore: Sendable {
         try await withoutRequestKey { try await system.dataKeys(of: holder).make(from: time, until: until) }
     }
 
-    /// The answer to a keyed request would be kept, and the keys in it.
+    /// Drops the idempotency key, because the shard would otherwise cache the reply, including the encryption keys.
     private func withoutRequestKey<Reply: Sendable>(_ call: () async throws -> Reply) async throws -> Reply {
         var context = CallContext.current
         context.key = nil

@@ -3,7 +3,7 @@ internal import Primitives
 internal import Routing
 
 extension TandemSystem {
-    /// All that a conversation knows, as written and as read; nil where there is none.
+    /// Returns a conversation's complete state, both encoded and decoded, or nil if it does not exist.
     func copy(of id: ConversationID) async throws -> (bytes: [UInt8], state: ConversationState)? {
         guard let bytes = try await conversation(id).exportState() else { return nil }
         var reader = ByteReader(bytes)

@@ -2,10 +2,10 @@ public import Cluster
 public import Routing
 
 extension TandemSystem {
-    /// Conversations of nobody that came with one of these identifiers (decision 0028).
+    /// Returns the anonymous conversations that carried one of these identifiers (decision 0028).
     ///
-    /// What came with one that somebody else than these customers has, too, may be that one's, and is left out.
-    /// - Throws: ``CallError`` when a shard does not answer.
+    /// Skips an identifier that another customer also holds, because its conversations may belong to that customer.
+    /// - Throws: ``CallError`` if a shard does not reply.
     public func conversations(
         mentioning identifiers: [CustomerIdentifier], heldBy customers: [CustomerID]
     ) async throws -> Set<ConversationID> {

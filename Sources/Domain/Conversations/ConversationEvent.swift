@@ -1,60 +1,60 @@
 public import Primitives
 
-/// What happened to a conversation: the only way in which its state changes.
+/// The logged changes of a conversation. Its state changes in no other way.
 public enum ConversationEvent: WireValue, Equatable {  // wire: since=23
     indirect case created(NewConversation)  // wire: tag=1
-    /// Ticket n stands in this line from now on.
+    /// Ticket n was issued for this queue.
     case ticketIssued(UInt32, QueueID)  // wire: tag=2
     case connected(Ticket, Connection, attempts: [FinishedAttempt])  // wire: tag=3 attempts.limit=1_000
-    /// A withdrawal is under way, and where a move or transfer leads.
+    /// A withdrawal has started. A move or transfer includes its destination.
     case withdrawalAsked(WithdrawKind, Destination?)  // wire: tag=4
     case withdrawalFailed  // wire: tag=5
-    /// The end is wished for, and follows when the pending withdrawal is answered.
+    /// The end was requested. It takes effect when the queue confirms the pending withdrawal.
     case endWished(EndReason)  // wire: tag=6
     case withdrawn(Ticket, triedDirect: Bool, attempts: [FinishedAttempt])  // wire: tag=7 attempts.limit=1_000
     case ended(EndReason)  // wire: tag=8
-    /// It asks something else from now on.
+    /// The routing request was replaced.
     indirect case rerouted(RoutingRequest)  // wire: tag=10
     case attributesSet([Attribute])  // wire: tag=11 0.limit=NewConversation.attributeLimit
-    /// The connected contact is held, parked or taken up again.
+    /// The connected contact was held, parked or resumed.
     case handled(Handling)  // wire: tag=12
     case wrapUpSet(SegmentID, code: String?, notes: String, byDefault: Bool)  // wire: tag=9
-    /// Somebody is asked to take part, with a ticket of its own.
+    /// Another agent was invited to take part, with a separate ticket.
     case invited(Participant)  // wire: tag=13
-    /// Whoever has this ticket is to leave.
+    /// The participant with this ticket must leave.
     case dismissed(UInt32)  // wire: tag=14
-    /// The owner has let go, and who took part with it is the owner.
+    /// The owner has left, and a participant has become the owner.
     case handedOver  // wire: tag=15
-    /// The owner was never joined with the customer, who waits again.
+    /// The owner could not be connected to the customer, who waits again.
     case connectionFailed  // wire: tag=16
-    /// The customer is called back from now on; or agrees another number or time.
+    /// The contact became a callback, or the callback's number or time changed.
     case callbackAgreed(Callback)  // wire: tag=17
-    /// `retryAt`: when the customer is called again.
+    /// A callback was dialled. `retryAt` is the time of the next attempt.
     case dialled(DialOutcome, retryAt: Instant)  // wire: tag=18
-    /// Whom the owner consulted talks with the customer, too.
+    /// The consulted agent has joined the customer and the owner in a conference.
     case merged(UInt32)  // wire: tag=19
-    /// A supervisor listens; the number is the segment's, and no queue knows it.
+    /// A supervisor started listening. The number identifies the segment; no queue has a ticket for it.
     case listened(UInt32, SegmentRole, AgentID)  // wire: tag=20
     case stoppedListening(SegmentID)  // wire: tag=21
-    /// A code is owed after this contact, since its agent wants the time.
+    /// The agent requested after-contact work, so this segment needs a wrap-up code.
     case wrapUpRequested(SegmentID)  // wire: tag=22
     case identified(CustomerID)  // wire: tag=23
-    /// Whose it was, and what was said, is forgotten.
+    /// The link to the customer and all personal data were erased.
     case erased  // wire: tag=24
-    /// Its customer has written again: a new interaction, made from this.
+    /// The customer wrote again, which starts a new interaction from this request.
     indirect case reopened(NewConversation)  // wire: tag=25
-    /// Its customer has written while it was on its way out: it is reopened once it has ended.
+    /// The customer wrote while the conversation was ending. It reopens once it has ended.
     indirect case followed(NewConversation)  // wire: tag=26
-    /// It is what it was when a backup was taken.
+    /// The state was restored from a backup.
     case restored([UInt8])  // wire: tag=27
-    /// Its owner has begun this interaction in a second medium.
+    /// The owner started this interaction in a second medium.
     case added(ConversationID)  // wire: tag=28
     case reasonGiven(Attribute)  // wire: tag=29
-    /// It goes to this number outside, and ends when its queue has let go.
+    /// The call is being transferred to this external number. It ends when the queue has withdrawn the ticket.
     case transferredOut(String)  // wire: tag=30
-    /// Its messages are sealed with this.
+    /// The transcript was created, with the key that seals its messages.
     case transcriptBegun(key: [UInt8])  // wire: tag=31
-    /// The next message is put aside, under this time.
+    /// The next message was archived, under this time.
     case posted(at: Instant)  // wire: tag=32
     /// The lease takes its number from the sequence of tickets, which never repeats.
     case leaseGranted(UInt32, until: Instant)  // wire: tag=33 since=24

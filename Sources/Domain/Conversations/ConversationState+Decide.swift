@@ -1,7 +1,7 @@
 public import Primitives
 
 extension ConversationState {
-    /// The conversation's rules of offer-protocol section 2, and its requests.
+    /// Applies the conversation's rules from section 2 of docs/design/offer-protocol.md, and handles API requests.
     public func decide(
         _ command: ConversationCommand, soft: inout Soft, in context: inout DecisionContext
     ) -> Decision<ConversationState> {
@@ -11,7 +11,7 @@ extension ConversationState {
     }
 }
 
-/// One decision of a conversation while it is being made.
+/// One decision of a conversation in progress. It collects the events, messages and archive entries.
 package struct ConversationTurn {
     package private(set) var state: ConversationState
     let context: DecisionContext
@@ -116,10 +116,11 @@ package struct ConversationTurn {
         return .created(ConversationView(state, work: state.work ?? work), isNew: true)
     }
 
-    /// The customer waits again; nobody is asked for an owner who is not there any more.
+    /// Queues the conversation again after a withdrawal, and cancels consults and invitations, whose owner has left.
     private mutating func requeue() {
         dismissAll(.callOff)
-        // Those who were to have it are lost, and are not waited for.
+        // The participants who were to take over are gone. Clear the agent targets, so that the ticket does not wait
+        // for them.
         if state.pending?.kind == .transfer, state.pending?.destination == nil, let work = state.work,
             work.routing != work.routing.served
         {
@@ -128,10 +129,10 @@ package struct ConversationTurn {
         issueTicket()
     }
 
-    /// Between the clocks of two shards.
+    /// The tolerated difference between the clocks of two shards.
     private static let clockDifference = TimeSpan.milliseconds(500)
 
-    /// The next ticket: where a withdrawal leads, or else where the last one was.
+    /// Issues the next ticket, for the withdrawal's destination or else for the current queue.
     ///
     /// A typed work item is shelved instead, and then decides itself whether it needs a ticket.
     mutating func issueTicket() {
@@ -146,7 +147,8 @@ package struct ConversationTurn {
         let isFirst = state.ticketNumber == 0
         log(.ticketIssued(state.lastTicket + 1, destination?.queue ?? work.queue))
         var routing = work.routing
-        // Whoever is sent on after closing, or because of it, is not let go for that again. Clocks differ a little.
+        // A ticket that is passed on after closing time, or because of it, must not overflow for the same closing
+        // again. Allow for clock skew.
         if !isFirst, let closing = routing.closing, closing <= context.now + Self.clockDifference {
             routing.closing = nil
         }
@@ -179,7 +181,7 @@ package struct ConversationTurn {
         return .done
     }
 
-    /// Abandon, end and cancel always take effect; during a pending withdrawal only the wish is noted.
+    /// Abandon, end and cancel always take effect. During a pending withdrawal, this only records the request.
     package mutating func requestEnd(_ reason: EndReason) {
         guard state.requestedEnd == nil else { return }
         if state.isLeased { return endSelfService(as: reason) }
@@ -197,7 +199,7 @@ package struct ConversationTurn {
         }
     }
 
-    /// Takes effect while it waits or rings. What a pending move carries along is noted for the next line.
+    /// Changes a conversation that is waiting or alerting. During a move, the next ticket carries the changes.
     private mutating func change(_ change: ConversationChange) -> ConversationReply {
         guard let work = state.work else { return .unknown }
         guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
@@ -224,7 +226,7 @@ package struct ConversationTurn {
         return .done
     }
 
-    /// What keeps the owner from giving the customer away, or from putting it aside; nil: nothing.
+    /// Returns the reason why the owner cannot transfer, hold or park the contact now, or nil if it can.
     package func transferRefusal(for agent: AgentID?) -> ConversationReply? {
         guard state.work != nil else { return .unknown }
         guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
@@ -235,7 +237,7 @@ package struct ConversationTurn {
         return state.isDialing ? .dialing : nil
     }
 
-    /// Whoever carries the call takes it there; its queue counts a transfer.
+    /// The system that carries the call performs the transfer. The queue only counts it.
     private mutating func transferOut(to number: String, by agent: AgentID?) -> ConversationReply {
         if let refusal = transferRefusal(for: agent) { return refusal }
         log(.transferredOut(number))
@@ -313,7 +315,7 @@ package struct ConversationTurn {
         let isOutbound = state.work?.outboundBy != nil && ticket.number == 1
         let requestedEnd = state.requestedEnd ?? (isOutbound && !wasConnected ? .failed : nil)
         guard let requestedEnd else { return state.successor != nil ? handOver() : requeue() }
-        // A contact that took place is complete; a work item, and a call that goes outside, is what somebody says.
+        // A connected contact ends as completed. A work item or an external transfer ends with the requested reason.
         let keepsRequestedReason = state.work?.media == .workitem || requestedEnd == .transferredOut
         let reason =
             keepsRequestedReason
@@ -333,7 +335,8 @@ package struct ConversationTurn {
         if state.requestedEnd != nil { withdraw(.end, to: nil) }
     }
 
-    /// The queue lets go of it: the rest of the wait is elsewhere, at the same age, or there is none.
+    /// Handles an overflow: the conversation continues in another queue with its waiting time, becomes a callback or
+    /// ends.
     private mutating func leaveQueue(_ ticket: Ticket, _ action: OverflowAction) {
         guard state.isLive(ticket), state.requestedEnd == nil, state.pending == nil, state.owner == nil else {
             return
@@ -343,20 +346,20 @@ package struct ConversationTurn {
         case .noCall: return requestEnd(.flowOut)
         case .callback, .message, .end: break
         }
-        // Who was promised a call meanwhile is not let go.
+        // Do not end a contact that has become a callback in the meantime.
         guard !state.isToBeCalled else { return }
         if case .callback(let boost) = action, callBackInstead(boost) { return }
         if action == .message { notice("conversation.messageAsked", [.init("queue", .text(state.currentQueue.key))]) }
         requestEnd(.flowOut)
     }
 
-    /// The queue's shard lost what it held: the ticket counts as withdrawn (docs/models/recovery.md).
+    /// Handles the loss of a shard's log: tickets in its queues count as withdrawn (docs/models/recovery.md).
     private mutating func recovered(_ shard: ShardID) {
         resendMentions(on: shard)
         for participant in state.participants
         where participant.queue.entity.shard(of: context.shardCount) == shard {
             participantLeft(participant, [])
-            // No later ticket would clear away what the queue may still hold of it.
+            // The queue may still have the participant's ticket, and no later ticket would replace it.
             let ticket = Ticket(state.id, participant.ticket)
             outgoing.append(.logged(QueueCommand.withdraw(ticket, .callOff), to: participant.queue.key))
         }
@@ -374,7 +377,8 @@ extension ConversationState {
     /// A conversation that reopened under a lease still has the number of its last, withdrawn ticket.
     fileprivate func isLive(_ ticket: Ticket) -> Bool { ticket == self.ticket && hasTicket }
 
-    /// Who is not asked in the next line: those whom it never asks, and whom its offers so far leave behind.
+    /// Returns the agents that the next queue must skip: those that are always excluded, and those that recently
+    /// declined, failed to connect or transferred it.
     fileprivate func exclusions(at now: Instant) -> Exclusions {
         var exclusions = Exclusions(never: work?.excluded ?? [])
         for segment in segments where segment.role == .owner && segment.offered >= began {
@@ -386,7 +390,7 @@ extension ConversationState {
             }
         }
         for leaver in leavers { exclusions.exclude(leaver.agent, until: leaver.since + Exclusions.length) }
-        // The moment in which one ends still belongs to it, as in the queue that it comes from.
+        // An exclusion still applies at the instant at which it ends, as it does in the previous queue.
         exclusions.end(at: now + .microseconds(-1))
         return exclusions
     }

@@ -1,6 +1,6 @@
 extension ConversationState {
-    /// The medium under which a queue counts the work of a segment; nil where it does not count it, since the agent has
-    /// begun it or the customer was never joined.
+    /// Returns the medium under which a queue counts a segment's work. Returns nil if the queue does not count it,
+    /// because the agent started it or the customer was never connected.
     func countedMedia(of segment: Segment) -> MediaType? {
         guard let work, let connected = segment.connected, let ended = segment.ended else { return nil }
         guard !segment.isOwn, segment.state != .withdrawn else { return nil }

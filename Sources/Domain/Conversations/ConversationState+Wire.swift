@@ -1,10 +1,10 @@
 public import Primitives
 
 extension ConversationState {
-    /// The newest version of the state's form.
+    /// The newest version of the state's encoding.
     static let stateVersion: UInt8 = 1
 
-    /// Which parts follow, in this order.
+    /// Flags for the optional parts, which are encoded in this order.
     private struct Parts: OptionSet {
         let rawValue: UInt8
 
@@ -31,8 +31,8 @@ extension ConversationState {
         return parts
     }
 
-    /// Version 1: what is there and nothing for what is not; times are distances from the creation, those of a segment
-    /// from its offer.
+    /// Version 1 omits absent parts. Times are offsets from the creation, and a segment's times are offsets from its
+    /// offer.
     public func encodeState(into writer: inout ByteWriter) {
         let parts = parts
         writer.write(Self.stateVersion)
@@ -100,7 +100,7 @@ extension ConversationState {
 }
 
 extension Segment {
-    /// Set beside the state, which takes the lowest three bits.
+    /// Flags that share a field with the segment's state, which takes the lowest three bits.
     private struct Parts: OptionSet {
         let rawValue: UInt16
 
@@ -110,9 +110,9 @@ extension Segment {
         static let notes = Parts(rawValue: 1 << 6)
         static let codeByDefault = Parts(rawValue: 1 << 7)
         static let owesCode = Parts(rawValue: 1 << 8)
-        /// Of another queue than the one where the conversation is now.
+        /// The segment's queue is not the conversation's current queue.
         static let queue = Parts(rawValue: 1 << 9)
-        /// Anything but the owner.
+        /// The role is not `owner`.
         static let role = Parts(rawValue: 1 << 10)
         static let receipt = Parts(rawValue: 1 << 11)
         static let isOwn = Parts(rawValue: 1 << 12)
@@ -120,7 +120,7 @@ extension Segment {
 
     private static let stateBits: UInt16 = 0b111
 
-    /// The conversation of a segment's ticket is always its own, so that it is not written.
+    /// Omits the conversation's id from the segment's ticket, because it is always the enclosing conversation.
     fileprivate func encodeState(into writer: inout ByteWriter, since created: Instant, in currentQueue: QueueID) {
         var parts: Parts = []
         if connected != nil { parts.insert(.connected) }

@@ -1,10 +1,10 @@
 public import Primitives
 
-/// A conversation as a value (offer-protocol section 2, "Conversation").
+/// The replicated state of a conversation (docs/design/offer-protocol.md, section 2).
 ///
-/// Invariants: ticket numbers only grow; at most one withdrawal at a time; the next ticket is issued only after the
-/// last one is withdrawn; once ended, for ever, unless its customer writes again in its thread.
-/// Only `apply` and decoding write the fields.
+/// Invariants: ticket numbers only grow; at most one withdrawal is in flight; the next ticket is issued only after the
+/// last one is withdrawn; an ended conversation stays ended, unless its customer writes again in its thread. Only
+/// `apply` and decoding write the fields.
 public struct ConversationState: Entity, Equatable {
     public typealias Command = ConversationCommand
     public typealias Event = ConversationEvent
@@ -21,73 +21,74 @@ public struct ConversationState: Entity, Equatable {
         let since: Instant
     }
 
-    /// A withdrawal under way.
+    /// A withdrawal in flight.
     struct Pending: Sendable, Equatable {
         let kind: WithdrawKind
         let destination: Destination?
     }
 
-    /// Segments kept; the oldest unconnected ones go first.
+    /// The most segments that are stored. The oldest that never connected are dropped first.
     static let segmentLimit = 200
     private static let leaverLimit = 20
 
     public let id: ConversationID
-    /// As it was created, with all changes since then; its queue is the line of the live ticket.
+    /// The creation request with all later changes. Its queue is the queue of the live ticket.
     public internal(set) var work: NewConversation? {
         _read { yield sharedWork.value }
         set { sharedWork = Shared(newValue) }
     }
     private var sharedWork = Shared<NewConversation?>(nil)
     public internal(set) var created = Instant.zero
-    /// When the interaction began that it is in, or was in last.
+    /// The start of the current or last interaction.
     var began = Instant.zero
     public internal(set) var ticketNumber: UInt32 = 0
-    /// The last ticket that was issued, for somebody else or for itself.
+    /// The highest ticket number issued, for the conversation itself or for a participant.
     var lastTicket: UInt32 = 0
     public internal(set) var owner: ConnectedAgent?
-    /// Who takes part beside the owner, or is asked to; those who talk in the order in which they came.
+    /// The agents who take part beside the owner, or are invited to. Connected ones are in order of joining.
     public internal(set) var participants: [Participant] = []
     public internal(set) var ended: Instant?
     public internal(set) var endReason: EndReason?
-    /// The number outside to which it was transferred.
+    /// The external number to which the call was transferred.
     var transferredTo: String?
     public internal(set) var segments: [Segment] = []
-    /// Interactions in a second medium, the oldest first; all but the last are over.
+    /// Interactions in a second medium, oldest first. All but the last have ended.
     public internal(set) var added: [AddedInteraction] = []
-    /// Why supervisors have intervened. The audit has only their names, since they may speak of the customer.
+    /// Supervisors' reasons for intervening. They can contain personal data, so the audit stores only their names.
     var reasons: [Attribute] = []
-    /// Nil until somebody has written, and once it is forgotten.
+    /// Nil before the first message, and after erasure.
     public internal(set) var transcript: Transcript?
     var pending: Pending?
     var requestedEnd: EndReason?
-    /// What its customer has written since the end was wished for.
+    /// The request that reopens the conversation, if the customer wrote after its end was requested.
     var next: NewConversation? {
         get { sharedNext?.value }
         set { sharedNext = newValue.map { Shared($0) } }
     }
     private var sharedNext: Shared<NewConversation>?
-    /// Who gave it away a moment ago, and is not asked at once.
+    /// The agents who recently transferred the conversation, and are briefly excluded from its offers.
     var leavers: [Leaver] = []
-    /// Since when it waits; a move and a lost queue keep it, a transfer begins anew unless it says otherwise.
+    /// The start of the wait. A move or the loss of a queue preserves it. A transfer resets it unless `keepsAge` is
+    /// set.
     public internal(set) var waitingSince = Instant.zero
 
     public init(key: String) { id = ConversationID(key) }
 
     public var currentQueue: QueueID { work?.queue ?? QueueID("") }
     public var ticket: Ticket { Ticket(id, ticketNumber) }
-    /// Who has talked with the customer last.
+    /// The agent who last talked with the customer.
     package var lastAgent: AgentID? {
         let talked = segments.filter { $0.connected != nil && !$0.role.isSilent && $0.role != .consult }
         return talked.max { ($0.ended ?? .distantFuture) < ($1.ended ?? .distantFuture) }?.agent
     }
     public var isOpen: Bool { work != nil && ended == nil }
-    /// Nothing that is written about it is kept any more.
+    /// Whether its personal data has been erased.
     public var isErased: Bool { work?.identification == .forgotten }
-    /// The customer is not on the line yet: it is called once an agent has accepted.
+    /// Whether this is a callback whose customer has not been reached. Dialling starts once an agent has accepted.
     public var isToBeCalled: Bool { work?.callback.map { !$0.isReached } ?? false }
-    /// An agent calls the customer.
+    /// Whether an agent is dialling the customer.
     public var isDialing: Bool { owner != nil && isToBeCalled }
-    /// A withdrawal of the live ticket is under way.
+    /// Whether a withdrawal of the live ticket is in flight.
     public var isLeaving: Bool { pending != nil }
     public func nextDue(soft: Soft) -> Instant? { leaseExpiry }
 
@@ -147,7 +148,7 @@ public struct ConversationState: Entity, Equatable {
         case .withdrawalAsked(let kind, let destination): pending = Pending(kind: kind, destination: destination)
         case .withdrawalFailed:
             pending = nil
-            // Another time was agreed while an agent took it.
+            // The callback may have been rescheduled while an agent accepted it.
             waitingSince = min(waitingSince, time)
         case .endWished(let reason): requestedEnd = requestedEnd ?? reason
         case .transferredOut(let number): (requestedEnd, transferredTo) = (.transferredOut, number)
@@ -155,7 +156,7 @@ public struct ConversationState: Entity, Equatable {
             for attempt in attempts { finish(ticket, attempt) }
             closeOpenSegments(of: ticket, at: time)
             guard participant(ticket) == nil else { return participants.removeAll { $0.ticket == ticket.number } }
-            // Whom it aimed at has served, or was waited for in vain; a transfer has its own aim.
+            // Clear the agent targets that have been served or have timed out. A transfer has set its own targets.
             let isServed =
                 pending?.kind != .transfer && !isToBeCalled
                 && (owner != nil || attempts.contains { $0.outcome == .completed })
@@ -224,7 +225,7 @@ public struct ConversationState: Entity, Equatable {
             segments[index].code = code
             segments[index].notes = notes.isEmpty ? nil : notes
             segments[index].codeByDefault = byDefault
-            // The word of the end may be under way.
+            // The message that reports the segment's end may still be in flight.
             if segments[index].state == .wrapUp { segments[index].state = .completed }
         }
     }
@@ -254,7 +255,7 @@ public struct ConversationState: Entity, Equatable {
     private mutating func dialled(_ outcome: DialOutcome, _ retryAt: Instant, at time: Instant) {
         let attempts = work?.callback?.attempts.suffix(Callback.attemptLimit - 1) ?? []
         work?.callback?.attempts = attempts + [Callback.Attempt(ended: time, outcome: outcome)]
-        // Who was reached is a caller as any other.
+        // Once the customer is reached, a callback is an ordinary call.
         guard outcome != .connected else {
             work?.media = .voice
             return
@@ -270,7 +271,7 @@ public struct ConversationState: Entity, Equatable {
 
     func queue(of ticket: Ticket) -> QueueID { participant(ticket)?.queue ?? currentQueue }
 
-    /// Whoever listens, or only this one, does so no longer.
+    /// Ends the given listening segment, or all of them.
     private mutating func endListening(_ segment: SegmentID? = nil, at time: Instant) {
         for index in segments.indices where segments[index].role.isSilent && segments[index].state == .connected {
             if let segment, segments[index].id != segment { continue }
@@ -288,7 +289,7 @@ public struct ConversationState: Entity, Equatable {
             case .completed: .completed
             }
         if let index = segments.firstIndex(where: { $0.id == id }) {
-            // It has heard of the end before.
+            // The segment's end is already recorded.
             guard segments[index].ended == nil else { return }
             segments[index].state = state == .completed && segments[index].awaitsCode ? .wrapUp : state
             segments[index].ended = attempt.ended
@@ -301,7 +302,7 @@ public struct ConversationState: Entity, Equatable {
         }
     }
 
-    /// A connected segment whose queue can no longer report its end (forced recovery).
+    /// Ends the connected segments whose queue can no longer report their end, as after a forced recovery.
     private mutating func closeOpenSegments(of ticket: Ticket, at time: Instant) {
         for index in segments.indices where segments[index].id.ticket == ticket && segments[index].state == .connected {
             segments[index].state = .completed

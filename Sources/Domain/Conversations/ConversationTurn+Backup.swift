@@ -1,6 +1,7 @@
 internal import Primitives
 
-/// A conversation comes back from a backup: what was over stays as it was. The queues and agents of that time know nothing of the rest.
+/// Restores a conversation from a backup. Ended segments are unchanged. Open ones are closed, because the restored
+/// cluster's queues and agents do not know them.
 extension ConversationTurn {
     mutating func restore(_ bytes: [UInt8]) -> ConversationReply {
         if let existing = state.work { return .created(ConversationView(state, work: existing), isNew: false) }
@@ -11,7 +12,8 @@ extension ConversationTurn {
         log(.restored(bytes))
         for participant in state.participants { participantLeft(participant, []) }
         guard state.isOpen, let media = state.work?.media else { return .done }
-        // Whoever was on the line is not there any more; everything else goes on waiting at its age.
+        // The customer of a call or chat is no longer connected. Other work waits again, with its original waiting
+        // time.
         let isInterrupted = media == .voice || media == .chat
         if state.isLeased {
             // The holder's own state need not match the backup, so the lease does not continue.
@@ -32,14 +34,14 @@ extension ConversationState {
         return .copy(writer.bytes)
     }
 
-    /// Nil where the bytes are no conversation.
+    /// Returns nil if the bytes are not a valid conversation.
     func restored(from bytes: [UInt8]) -> ConversationState? {
         var reader = ByteReader(bytes)
         guard var state = try? ConversationState(key: id.key, decodingState: &reader), (try? reader.finish()) != nil,
             state.work != nil, state.lastTicket < .max / 2
         else { return nil }
         state.transcript?.inherit()
-        // Nobody knows how long these went on, and no agent has them in hand.
+        // The real duration of open segments is unknown, and no agent has a slot for them.
         for index in state.segments.indices {
             let segment = state.segments[index]
             guard segment.state == .connected || segment.state == .wrapUp else { continue }

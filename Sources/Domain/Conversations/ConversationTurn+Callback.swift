@@ -1,14 +1,14 @@
 internal import PhoneNumbers
 internal import Primitives
 
-/// Customers who are called instead of waiting on the line (routing-semantics 8).
+/// Callbacks: the customer is called instead of waiting on the phone (docs/design/routing-semantics.md, section 8).
 extension ConversationTurn {
-    /// It keeps its place, its skills and its data.
+    /// Converts a waiting contact to a callback, which keeps its position, skills and data.
     mutating func callBack(_ callback: Callback, boost: Int32) -> ConversationReply {
         guard let work = state.work else { return .unknown }
         guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
         guard !state.isLeased else { return .leased }
-        // Who was called back, and waits again after a transfer, may ask for another call.
+        // A customer who was called back, and waits again after a transfer, may request another callback.
         guard !state.isToBeCalled else { return .isCallback }
         guard state.owner == nil else { return .alreadyConnected }
         guard callback.due == nil || !state.isLeaving else { return .leaving }
@@ -29,8 +29,8 @@ extension ConversationTurn {
         return .done
     }
 
-    /// Whom its queue cannot serve is called back instead, from the same place.
-    /// - Returns: false where nobody can be called.
+    /// Converts an overflowing contact to a callback, at the same position.
+    /// - Returns: false if there is no valid number to call.
     mutating func callBackInstead(_ boost: Int32) -> Bool {
         guard let phone = state.work?.customer.first(where: { $0.name == "phone" })?.value,
             let number = try? PhoneNumber(phone).e164
@@ -38,8 +38,8 @@ extension ConversationTurn {
         return callBack(Callback(number: number), boost: boost) == .done
     }
 
-    /// Another number, or another time.
-    /// - Returns: whether it is to leave its place.
+    /// Changes the callback's number or time.
+    /// - Returns: whether the time changed, in which case the ticket must leave its position.
     mutating func updateCallback(_ change: ConversationChange) -> Bool {
         guard var callback = state.work?.callback, change.number != nil || change.due != nil else { return false }
         if let number = change.number { callback.number = number }
@@ -48,7 +48,8 @@ extension ConversationTurn {
         return change.due != nil
     }
 
-    /// Who answers is with the agent; who does not is called again, until that was often enough.
+    /// Records a dial outcome. If the customer answered, the agent is connected. Otherwise the callback is retried, up
+    /// to the limit of attempts.
     mutating func dialled(_ outcome: DialOutcome, _ rules: CallbackRules, by agent: AgentID?) -> ConversationReply {
         guard state.work != nil else { return .unknown }
         guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }

@@ -1,8 +1,8 @@
 internal import Primitives
 
-/// Somebody whom the owner asks, and agents whom the customer loses (routing-semantics 5 and 7).
+/// Consults, failed connections and lost agents (docs/design/routing-semantics.md, sections 5 and 7).
 extension ConversationTurn {
-    /// The customer is held, and one agent or a queue is asked for somebody else.
+    /// Puts the customer on hold, and invites a given agent or any agent of a queue.
     mutating func consult(_ request: Transfer) -> ConversationReply {
         guard let work = state.work else { return .unknown }
         guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
@@ -45,19 +45,19 @@ extension ConversationTurn {
         return .done
     }
 
-    /// The owner talks with the customer again.
+    /// Takes the customer off hold.
     mutating func resumeIfHeld() {
         if let owner = state.owner, owner.handling == .held { handle(owner, .active) }
     }
 
-    /// The owner has let go: who took part with it is the owner.
+    /// Makes the successor the owner, after the previous owner has left.
     mutating func handOver() {
         log(.handedOver)
         if context.format >= .v24 { sendToQueue(.handedOver(state.ticket)) }
         noticeConnected()
     }
 
-    /// The owner and the customer are on the line.
+    /// Publishes that the owner and the customer are connected.
     mutating func noticeConnected() {
         guard let owner = state.owner else { return }
         let segment = SegmentID(state.ticket, attempt: owner.attempt)
@@ -69,9 +69,9 @@ extension ConversationTurn {
             ])
     }
 
-    // MARK: agents whom the customer loses
+    // MARK: failed connections and lost agents
 
-    /// The customer goes back to the line, to the same place.
+    /// Returns the customer to the queue, at the same position.
     mutating func connectFailed(by agent: AgentID?) -> ConversationReply {
         guard state.work != nil else { return .unknown }
         guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
@@ -86,15 +86,17 @@ extension ConversationTurn {
         return .done
     }
 
-    /// The ticket comes back to its line, which may have yet to hear of changes that came too late for a move.
-    /// - Parameter retryAt: when the customer is to be called again.
+    /// Returns the ticket to its queue. Sends the routing request first, because the queue may have missed changes that
+    /// were attached to a move that came too late.
+    /// - Parameter retryAt: the time of the callback's next attempt.
     mutating func returnToQueue(_ owner: ConnectedAgent, retryAt: Instant? = nil) {
         guard let work = state.work else { return }
         sendToQueue(.change(state.ticket, work.routing, callsBack: state.isToBeCalled ? work.callback?.number : nil))
         sendToQueue(.failed(state.ticket, attempt: owner.attempt, retryAt: retryAt))
     }
 
-    /// Whoever talks goes on with the customer; nobody does: it waits again, at its age, or ends.
+    /// Handles the loss of an agent. A connected participant takes over from a lost owner. Without one, the
+    /// conversation waits again with its waiting time, or ends.
     mutating func agentLost(_ ticket: Ticket, _ attempt: UInt32, _ then: OnAgentLost) {
         guard state.isOpen, state.requestedEnd == nil else { return }
         if let participant = state.participant(ticket), participant.connection?.attempt == attempt {

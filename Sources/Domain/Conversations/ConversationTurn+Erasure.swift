@@ -1,9 +1,9 @@
 internal import Primitives
 
-/// How a conversation is found when its customer is to be forgotten, and forgets (decision 0028).
+/// Erases a conversation, and lets an erasure find it through its identifiers (decision 0028).
 extension ConversationTurn {
-    /// - Parameter customer: whose it has to be; nil: nobody's.
-    /// - Returns: its view while it goes on, and nothing is forgotten.
+    /// - Parameter customer: the customer that it must belong to, or nil if it must be anonymous.
+    /// - Returns: its view if it is still open, in which case nothing is erased.
     mutating func erase(of customer: CustomerID?) -> ConversationReply {
         guard let work = state.work else { return .unknown }
         guard work.identification.customer == customer, !state.isErased else { return .done }
@@ -19,7 +19,8 @@ extension ConversationTurn {
         return .done
     }
 
-    /// While it is in nobody's journey, the addresses and numbers that it came with know of it.
+    /// Registers an anonymous conversation with the identifiers that it carries, because no journey leads to it.
+    /// Removes these mentions when they no longer apply.
     mutating func updateMentions(since before: ConversationState) {
         guard events.contains(where: \.concernsCustomer) else { return }
         let now = state.mentioned
@@ -29,7 +30,7 @@ extension ConversationTurn {
         }
     }
 
-    /// Those of a shard that lost what it held have forgotten it.
+    /// Registers the conversation again with the identifiers of a shard that lost its log.
     mutating func resendMentions(on shard: ShardID) {
         for identifier in state.mentioned.sorted() where identifier.entity.shard(of: context.shardCount) == shard {
             outgoing.append(.logged(IdentifierCommand.mention(state.id, stands: true), to: identifier.description))
@@ -38,10 +39,11 @@ extension ConversationTurn {
 }
 
 extension ConversationState {
-    /// It has ended. The ticket of somebody who took part names the customer in its queue, and may be withdrawn only after the end.
+    /// Whether it has ended and has no participants. A participant's ticket names the customer in its queue, and can be
+    /// withdrawn after the end.
     public var canErase: Bool { ended != nil && participants.isEmpty }
 
-    /// The addresses and numbers that it came with, while it is nobody's.
+    /// The addresses and numbers that an anonymous conversation carries. Empty once it is linked to a customer.
     public var mentioned: Set<CustomerIdentifier> {
         guard let work, work.identification.customer == nil else { return [] }
         let given = work.customer.map { attribute in

@@ -1,10 +1,12 @@
 internal import Primitives
 
-/// What the customer's journey hears of a conversation (requirements 000-index, section 4).
+/// Derives the events of the customer's journey from a conversation.
 ///
-/// Each ticket is one wait: an `acdStartEvent`, and once it is over an `acdEndEvent`, whether anybody came or not.
+/// Each ticket is one wait. It produces an `acdStartEvent` and later an `acdEndEvent`, whether or not an agent
+/// connected.
 extension ConversationTurn {
-    /// Tells the customer what this turn has brought: one message when a wait begins, one whenever somebody has done with it.
+    /// Sends this turn's journey events to the customer: one message when a wait begins, and one whenever an agent
+    /// finishes.
     mutating func updateJourney(since before: ConversationState) {
         guard let work = state.work, let customer = work.identification.customer else { return }
         let isNew = before.work?.identification.customer != customer || before.work?.division != work.division
@@ -70,9 +72,9 @@ extension ConversationTurn {
         return state.isLeased ? [selfServiceStart] : [selfServiceStart, selfServiceEnd(lease.state, at: lease.until)]
     }
 
-    /// What it would have heard, had it been known from the beginning, as far as the segments tell.
+    /// The events that the journey missed before the customer was identified, as far as the segments show them.
     private var missed: [JourneyEvent] {
-        // The tickets of those who took part may be withdrawn only after the end.
+        // Participants' tickets can be withdrawn after the end.
         let current: [Ticket] = state.hasTicket ? [state.ticket] : []
         let live = current + state.participants.map { Ticket(state.id, $0.ticket) }
         let offered = state.segments.filter { !$0.role.isSilent }
@@ -107,7 +109,7 @@ extension ConversationTurn {
         journeyEvent(.acdStartEvent, at: time, ("queue", queue.key))
     }
 
-    /// The end of a ticket's wait, and who has talked with the customer under it.
+    /// Returns the end of a ticket's wait, and the start and end of each agent's contact under that ticket.
     private func served(_ ticket: Ticket, in queue: QueueID, until end: Instant) -> [JourneyEvent] {
         let talks = state.segments.flatMap { segment -> [JourneyEvent] in
             guard segment.id.ticket == ticket, !segment.role.isSilent, let connected = segment.connected else {
@@ -122,7 +124,7 @@ extension ConversationTurn {
         return [journeyEvent(.acdEndEvent, at: talks.first?.time ?? end, ("queue", queue.key))] + talks
     }
 
-    /// Told when it is over, at the time at which it began.
+    /// After-contact work is recorded when it ends, with the time at which it began.
     private func afterWork(_ segment: Segment) -> [JourneyEvent] {
         guard segment.state == .wrapUp, let began = segment.ended else { return [] }
         let seconds = max(0, (context.now - began).milliseconds / 1_000)

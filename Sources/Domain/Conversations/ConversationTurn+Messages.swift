@@ -1,10 +1,10 @@
 internal import Primitives
 
-/// What is written in a conversation: it gives each message its place, and puts it aside (decision 0033).
+/// Numbers a conversation's messages and archives them (decision 0033).
 extension ConversationTurn {
     mutating func post(_ content: MessageContent) -> ConversationReply {
         guard let work = state.work else { return .unknown }
-        // On its way out nobody would read it, unless its thread goes on behind the end.
+        // No agent would read a message in a conversation that is ending, unless its thread will reopen it.
         guard state.isOpen, state.requestedEnd == nil || state.next != nil else { return .alreadyEnded }
         // A call in self-service has a transcript of its prompts and inputs.
         guard work.media.isWritten || state.isLeased else { return .notWritten }
@@ -15,7 +15,7 @@ extension ConversationTurn {
         log(.posted(at: message.time))
         if content.sender != .customer, context.format >= .v24 { log(.deliveryPending(message.number)) }
         archived.append(transcript.archived(message, by: context.sealer))
-        // Never the words: events are kept where no erasure looks.
+        // Leave the message text out of the event, because erasure does not cover stored events.
         notice(
             "conversation.messagePosted",
             [.init("number", .number(Double(message.number))), .init("from", .text(content.sender.name))]
@@ -41,8 +41,9 @@ extension ConversationTurn {
         return .delivery(deliveries.state(of: report.number))
     }
 
-    /// Messages of a backup: only those that it had counted when it came back. Later numbers may have been given again since.
-    /// - Returns: its view where there is none of these.
+    /// Archives messages from a backup. Takes only those that the restored state had counted, because later numbers may
+    /// have been reused since.
+    /// - Returns: the conversation's view if no message qualifies.
     mutating func restoreMessages(_ items: [Archived]) -> ConversationReply {
         guard let transcript = state.transcript else { return .unknown }
         var inherited: [Archived] = []
@@ -57,7 +58,7 @@ extension ConversationTurn {
 }
 
 extension ConversationState {
-    /// Whether the customer hears this agent: not one who is consulted, listens or coaches.
+    /// Whether this agent talks with the customer, as opposed to being consulted, listening or coaching.
     fileprivate func hasCustomer(_ agent: AgentID) -> Bool {
         guard requestedEnd == nil else { return false }
         return owner?.agent == agent

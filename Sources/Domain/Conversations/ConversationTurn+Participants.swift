@@ -1,6 +1,6 @@
 internal import Primitives
 
-/// Agents who take part in a contact beside its owner, and supervisors who listen (routing-semantics 7).
+/// Conference participants and listening supervisors (docs/design/routing-semantics.md, section 7).
 extension ConversationTurn {
     mutating func join(_ request: Participation, by agent: AgentID?) -> ConversationReply {
         guard let work = state.work else { return .unknown }
@@ -25,7 +25,7 @@ extension ConversationTurn {
         return .done
     }
 
-    /// Customer, owner and whom it consulted talk with each other.
+    /// Turns a consult into a conference of the customer, the owner and the consulted agent.
     private mutating func merge(_ consult: Participant) -> ConversationReply {
         log(.merged(consult.ticket))
         resumeIfHeld()
@@ -33,7 +33,7 @@ extension ConversationTurn {
         return .done
     }
 
-    /// A supervisor listens: no queue and no agent has anything to do with it.
+    /// Adds a listening supervisor. This involves no queue and takes no slot.
     private mutating func listen(_ request: Participation) -> ConversationReply {
         let listening = state.segments.filter { $0.role.isSilent && $0.state == .connected }
         guard !listening.contains(where: { $0.agent == request.agent && $0.role == request.role }) else { return .done }
@@ -43,7 +43,7 @@ extension ConversationTurn {
         return .done
     }
 
-    /// A ticket of its own for somebody else.
+    /// Invites another agent, with a separate ticket.
     mutating func invite(
         _ assignment: Assignment?, as role: SegmentRole, in queue: QueueID, _ routing: RoutingRequest
     ) {
@@ -58,7 +58,7 @@ extension ConversationTurn {
         outgoing.append(.logged(QueueCommand.enqueue(entry), to: queue.key))
     }
 
-    /// - Parameter agent: who asks: itself, or the owner.
+    /// - Parameter agent: the requester, who must be the participant or the owner.
     mutating func leave(_ id: SegmentID, by agent: AgentID?) -> ConversationReply {
         guard state.work != nil, id.ticket.conversation == state.id else { return .unknown }
         guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
@@ -71,13 +71,13 @@ extension ConversationTurn {
         if id.ticket == state.ticket { return leaveAsOwner(by: agent) }
         guard let participant = state.participant(id.ticket) else { return .unknownSegment }
         if let agent, agent != state.owner?.agent, agent != participant.agent { return .notOwner }
-        // Who has talked with the customer may owe a code; who was only asked does not.
+        // An agent who talked with the customer may owe a wrap-up code. One who was only consulted or invited does not.
         dismiss(participant, participant.role == .conference && participant.talks ? .end : .callOff)
         if participant.role == .consult { resumeIfHeld() }
         return .done
     }
 
-    /// What has ended already is a repetition's answer.
+    /// Replies `done` if the segment has already ended, so that a retry succeeds.
     private mutating func stopListening(_ segment: Segment, by agent: AgentID?) -> ConversationReply {
         guard segment.ended == nil else { return .done }
         if let agent, segment.agent != agent { return .notOwner }
@@ -86,7 +86,7 @@ extension ConversationTurn {
         return .done
     }
 
-    /// The owner leaves the customer to those who are there.
+    /// Removes the owner, and leaves the customer with the connected participants.
     private mutating func leaveAsOwner(by agent: AgentID?) -> ConversationReply {
         guard let owner = state.owner else { return .notConnected }
         if let agent, agent != owner.agent { return .notOwner }
@@ -105,7 +105,8 @@ extension ConversationTurn {
 
     mutating func dismissAll(_ kind: WithdrawKind) { for one in state.participants { dismiss(one, kind) } }
 
-    /// Somebody takes part no longer, or never did: whom the owner consulted leaves it with the customer.
+    /// Removes a participant whose ticket has closed, connected or not. If this ends a consult, takes the customer off
+    /// hold.
     mutating func participantLeft(_ participant: Participant, _ attempts: [FinishedAttempt]) {
         log(.withdrawn(Ticket(state.id, participant.ticket), triedDirect: false, attempts: attempts))
         notice(participant.role == .consult ? "conversation.consultEnded" : "conversation.left", [])
@@ -115,20 +116,20 @@ extension ConversationTurn {
 }
 
 extension ConversationState {
-    /// Beside the owner.
+    /// Whether the agent is a participant other than the owner.
     func takesPart(_ agent: AgentID) -> Bool { participants.contains { !$0.isLeaving && $0.agent == agent } }
 }
 
 extension ConversationState {
-    /// Whom the owner asks while the customer is held.
+    /// The participant whom the owner consults while the customer is on hold.
     public var consult: Participant? { participants.first { $0.role == .consult } }
 
     func participant(_ ticket: Ticket) -> Participant? { participants.first { $0.ticket == ticket.number } }
 
-    /// Nobody but the owner talks with the customer, or is about to.
+    /// Whether no agent besides the owner is connected or invited.
     var isAlone: Bool { participants.allSatisfy(\.isLeaving) }
 
-    /// Who has the customer once the owner lets go: whom it consults, or else who has taken part for the longest.
+    /// The next owner if the owner leaves: the consulted agent, or else the longest-connected participant.
     var successor: Participant? {
         participants.first { $0.role == .consult && $0.talks } ?? participants.first(where: \.talks)
     }

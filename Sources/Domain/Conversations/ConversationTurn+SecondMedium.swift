@@ -1,8 +1,8 @@
 internal import Primitives
 
-/// The owner adds a second medium: outbound work of its own, linked to this conversation (decision 0031).
+/// Lets the owner add a second medium: a separate outbound interaction, linked to this conversation (decision 0031).
 extension ConversationTurn {
-    /// The link and the message that creates it are one entry of the log, so that neither is without the other.
+    /// The link and the message that creates the interaction are one log entry, so neither exists without the other.
     mutating func add(
         _ id: ConversationID, _ media: MediaType, in queue: QueueID, after over: ConversationID?, by agent: AgentID?
     ) -> ConversationReply {
@@ -29,7 +29,8 @@ extension ConversationTurn {
         return .done
     }
 
-    /// Whose it turns out to be, theirs is what was added: that has its attributes, and is to be forgotten with it.
+    /// Passes the link to a customer on to the added interactions. They have copies of this conversation's attributes,
+    /// so they must be erased with it.
     mutating func linkAddedInteractions(since before: ConversationState) {
         guard !before.added.isEmpty, let work = state.work, let customer = work.identification.customer,
             before.work?.identification.customer == nil || before.work?.isUnverified != work.isUnverified

@@ -1,8 +1,8 @@
 internal import Primitives
 
-/// A conversation goes on when its customer writes again (routing-semantics 5).
+/// Continues a conversation when its customer writes again (docs/design/routing-semantics.md, section 5).
 extension ConversationTurn {
-    /// Creates it; or the open interaction takes what was written; or a new one begins, the last agent first.
+    /// Creates the conversation, continues its open interaction, or reopens it with a preference for the last agent.
     mutating func follow(_ next: NewConversation, within window: TimeSpan) -> ConversationReply {
         guard let before = state.work else { return create(next) }
         let next = withoutIgnoredClaim(next)
@@ -11,7 +11,7 @@ extension ConversationTurn {
         if state.ended != nil {
             reopen(with: next)
         } else if state.requestedEnd != nil {
-            // Nobody will read it in the interaction that is on its way out.
+            // No agent would read the message in an interaction that is ending, so reopen afterwards.
             if state.next == nil { log(.followed(next)) }
         } else if before.identification.customer == nil, let customer = next.identification.customer {
             link(to: customer, isVerified: !next.isUnverified)
@@ -36,14 +36,14 @@ extension ConversationTurn {
 }
 
 extension NewConversation {
-    /// Who is unknown may be anybody; a forgotten one is nobody's.
+    /// An unidentified customer matches any customer. An erased conversation matches none.
     fileprivate func isOfSameCustomer(as next: NewConversation) -> Bool {
         guard identification != .forgotten else { return false }
         guard let known = identification.customer, let other = next.identification.customer else { return true }
         return known == other
     }
 
-    /// What the next interaction is made from.
+    /// Returns the request for the next interaction, which combines this one with `next`.
     fileprivate func followed(by next: NewConversation, after agent: AgentID?) -> NewConversation {
         var work = next
         if let known = identification.customer {
@@ -61,7 +61,7 @@ extension NewConversation {
 }
 
 extension [Attribute] {
-    /// The newer ones first: where there are too many, the oldest go.
+    /// Puts the newer attributes first, so that the oldest are dropped at the limit.
     fileprivate func overlaid(with newer: [Attribute]) -> [Attribute] {
         let names = Set(newer.map(\.name))
         return Array((newer + filter { !names.contains($0.name) }).prefix(NewConversation.attributeLimit))

@@ -1,6 +1,6 @@
 internal import Primitives
 
-/// What a contact was about (routing-semantics 5).
+/// Wrap-up codes and after-contact work (docs/design/routing-semantics.md, section 5).
 extension ConversationTurn {
     mutating func wrapUp(
         _ id: SegmentID, _ code: String, _ notes: String, _ agent: AgentID?
@@ -12,9 +12,11 @@ extension ConversationTurn {
         if let agent, segment.agent != agent { return .notOwner }
         guard segment.state != .connected else { return .segmentOpen }
         log(.wrapUpSet(id, code: code, notes: state.isErased ? "" : notes, byDefault: false))
-        // The agent tells the queue, with what the work took; of a code that nobody waits for, or another one, we do.
+        // The agent reports an awaited code to the queue, with the handling times. The conversation reports a code that
+        // was not awaited, or a corrected one.
         if !segment.awaitsCode { reportCode(code, of: segment, insteadOf: segment.code) }
-        // To the agent a code says that a contact has ended, and it may overtake the queue's word that there was none.
+        // The agent takes a code to mean that a contact has ended. That message could overtake the queue's message that
+        // no contact took place.
         if !neverReachedCustomer(segment) {
             outgoing.append(
                 .logged(AgentCommand.wrappedUp(id.ticket, attempt: id.attempt, code: code), to: segment.agent.key))
@@ -28,7 +30,7 @@ extension ConversationTurn {
         return .done
     }
 
-    /// Whether an accepted offer came to nothing: its connection failed, or its customer was called in vain.
+    /// Whether an accepted offer led to no contact: the connection failed, or the callback was not answered.
     private func neverReachedCustomer(_ segment: Segment) -> Bool {
         guard segment.role == .owner else { return false }
         let calls = state.work?.callback?.attempts ?? []
@@ -36,7 +38,7 @@ extension ConversationTurn {
             || segment.state == .completed && calls.contains { $0.outcome != .connected && $0.ended == segment.ended }
     }
 
-    /// A code is owed from now on, and the slot kept for it.
+    /// Makes a wrap-up code required for the segment. The agent's slot stays occupied for it.
     mutating func requestWrapUp(_ id: SegmentID, by agent: AgentID?) -> ConversationReply {
         guard state.work != nil else { return .unknown }
         guard let segment = state.segments.first(where: { $0.id == id }), segment.connected != nil,
@@ -51,14 +53,15 @@ extension ConversationTurn {
         return .done
     }
 
-    /// Confirmed: a deposed leader does not know what was created since.
+    /// Notifies an agent that awaits a code for an unknown conversation. The message needs confirmed leadership,
+    /// because a deposed leader does not know the conversations that were created since.
     mutating func codeAwaited(_ ticket: Ticket, by agent: AgentID) {
         if state.work == nil { outgoing.append(.confirmed(AgentCommand.unknownConversation(ticket), to: agent.key)) }
     }
 
     mutating func wrapUpTimedOut(_ id: SegmentID, _ code: String?) {
         guard let segment = state.segments.first(where: { $0.id == id }) else { return }
-        // Somebody gave one at the same moment, and the queue was told the other.
+        // A code was set at the same moment, and the queue has received the default code instead.
         if let given = segment.code { return reportCode(given, of: segment, insteadOf: code) }
         guard code != nil || segment.owesCode else { return }
         log(.wrapUpSet(id, code: code, notes: "", byDefault: true))

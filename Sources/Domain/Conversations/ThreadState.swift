@@ -1,7 +1,8 @@
 public import Primitives
 
-/// Which conversation takes what a customer writes on one channel (routing-semantics 5): an index beside the conversations, who say
-/// themselves whether they go on.
+/// An index entry that names the conversation for a customer's next message on one channel.
+///
+/// The conversation itself decides whether it continues (docs/design/routing-semantics.md, section 5).
 public struct ThreadState: Entity, Equatable {
     public typealias Command = ThreadCommand
     public typealias Event = ThreadEvent
@@ -29,7 +30,7 @@ public struct ThreadState: Entity, Equatable {
         switch command {
         case .current: return Decision(ThreadReply(conversation))
         case .begin(let new, let over):
-            // Somebody else was faster.
+            // Another request was first.
             guard conversation == nil || conversation == over else { return Decision(ThreadReply(conversation)) }
             return Decision(ThreadReply(new), events: conversation == new ? [] : [.begun(new)])
         case .letGo(let old): return Decision(ThreadReply(nil), events: conversation == old ? [.letGo] : [])
@@ -61,9 +62,9 @@ public struct ThreadState: Entity, Equatable {
 
 public enum ThreadCommand: EntityCommand, Equatable {  // wire: since=23
     case current  // wire: tag=1
-    /// This conversation takes it from now on, unless another one does; `instead` names one that does no longer.
+    /// Points the thread to this conversation, unless it has another one. `instead` names an ended one to replace.
     case begin(ConversationID, instead: ConversationID?)  // wire: tag=2
-    /// From the conversation, logged: it is forgotten.
+    /// A logged message from the conversation, which has been erased.
     case letGo(ConversationID)  // wire: tag=3
     case recovered(ShardID)  // wire: tag=4
 
@@ -78,7 +79,7 @@ public enum ThreadEvent: WireValue, Equatable {  // wire: since=23
     case letGo  // wire: tag=2
 }
 
-/// The conversation that takes it, after a `begin` one at least.
+/// The thread's conversation. After a `begin` it is never nil.
 public struct ThreadReply: EntityMessage, Equatable {  // wire: since=23
     public let conversation: ConversationID?
 

@@ -1,16 +1,16 @@
 public import Primitives
 
-/// What a customer has allowed or refused, with what it takes to show that later (GDPR, article 7).
+/// A customer's consent or refusal, with the evidence needed to demonstrate it later (GDPR, article 7).
 public struct Consent: Sendable, Equatable, WireValue {
-    /// Of one customer.
+    /// The most consents of one customer.
     public static let limit = 50
 
-    /// As the centre names it, such as `recording` or `marketing.sms`.
+    /// A name that the organization chooses, such as `recording` or `marketing.sms`.
     public let purpose: String
     public let isGranted: Bool
-    /// When the customer said so.
+    /// When the customer gave or refused it.
     public let time: Instant
-    /// Where the customer said so, such as a form.
+    /// Where the customer gave or refused it, such as a form.
     public let source: String?
 
     public init(_ purpose: String, isGranted: Bool, at time: Instant, source: String? = nil) {
@@ -33,9 +33,9 @@ public struct Consent: Sendable, Equatable, WireValue {
 }
 
 extension [Consent] {
-    /// The last word about each purpose, in order of the purposes; of two at one time, the refusal.
+    /// Returns the latest entry for each purpose, sorted by purpose. At equal times a refusal wins.
     ///
-    /// So a system that is late with an old permission never undoes a withdrawal.
+    /// A system that reports an old consent late therefore never undoes a withdrawal.
     public func joined(with others: [Consent]) -> [Consent] {
         others.reduce(into: self) { all, other in
             guard let position = all.firstIndex(where: { $0.purpose == other.purpose }) else {

@@ -1,34 +1,34 @@
 public import Primitives
 
-/// What a customer is asked or told.
+/// The requests and messages that a customer entity receives.
 public enum CustomerCommand: EntityCommand, Equatable {
     case view
-    /// From an identifier that nobody held, logged: this is its customer from now on.
+    /// A logged message from a previously unheld identifier, which now resolves to this customer.
     case met(CustomerIdentifier)
-    /// Answered with what is there where it was created before.
+    /// If the customer already exists, replies with it unchanged.
     case create(CustomerProfile, [CustomerIdentifier])
-    /// All of it, in place of what was there at this revision.
+    /// Replaces the whole profile and all identifiers, if `revision` is current.
     case change(revision: UInt64, CustomerProfile, [CustomerIdentifier])
-    /// What has happened with it, told by somebody else than its conversations; it comes sealed.
+    /// Appends a journey event from a source other than a conversation. The event is already sealed.
     case add(JourneyEvent)
-    /// Forgets everything; who comes again is somebody new.
+    /// Erases everything. If the person returns, they become a new customer.
     case erase
-    /// From a conversation, logged: what has happened, and what that means.
+    /// A logged message from a conversation: its journey events, and their effect on the recent history.
     case tell([JourneyEvent], ContactStep?)
     case recovered(ShardID)
     case due
-    /// This one was the same all along: both are told as one from now on.
+    /// Merges the given customer into this one. Both are presented as one from now on.
     case merge(CustomerID)
-    /// It was somebody else after all; also from the other one, logged, which cannot be merged.
+    /// Undoes a merge. The other customer also sends it, as a logged message, if it cannot be merged.
     case unmerge(CustomerID)
-    // From the customer into whom it is merged, logged.
+    // Logged messages from the primary customer of a merge.
     case join(CustomerID)
     case leave(CustomerID)
-    /// All that it is, for a backup.
+    /// Exports the complete state for a backup.
     case copy
-    /// As a backup has it; answered with what is there where somebody is.
+    /// Restores the state from a backup. If the customer already exists, replies with it unchanged.
     case restore([UInt8])
-    /// What was put aside for it at the time of a backup.
+    /// Restores archived journey events from a backup.
     case putAside([Archived])
 
     public typealias Reply = CustomerReply
@@ -111,20 +111,20 @@ public enum CustomerCommand: EntityCommand, Equatable {
     }
 }
 
-/// What happened to a customer.
+/// The logged changes of a customer.
 public enum CustomerEvent: WireValue, Equatable {
     case met(CustomerIdentifier)
     case changed(CustomerProfile, [CustomerIdentifier])
-    /// The events are in the archive, too.
+    /// Journey events were added. They are also written to the archive.
     case told([JourneyEvent], ContactStep?)
     case merged(CustomerID)
     case unmerged(CustomerID)
-    /// Nil: it stands for itself again.
+    /// This customer was merged into the given one. Nil means that it is independent again.
     case joined(CustomerID?)
-    /// What was kept only for some time is over.
+    /// Events with a limited retention have expired.
     case timePassed
     case erased
-    /// It is what it was when a backup was taken.
+    /// The state was restored from a backup.
     case restored([UInt8])
 
     public func encode(into writer: inout ByteWriter) {
@@ -173,16 +173,16 @@ public enum CustomerEvent: WireValue, Equatable {
     }
 }
 
-/// What a customer answers.
+/// The replies of a customer entity.
 public enum CustomerReply: EntityMessage, Equatable {
     case done
     case view(CustomerView)
     case unknown
-    /// Somebody else has changed it since it was read. Nothing is done.
+    /// Another request has changed the customer since it was read. Nothing changed.
     case changedMeanwhile
-    /// It is merged into this one. Nothing is done.
+    /// The customer is merged into the given one. Nothing changed.
     case isMerged(CustomerID)
-    /// As many are merged as may be. Nothing is done.
+    /// The limit of merged customers is reached. Nothing changed.
     case crowded
     case copy([UInt8])
 

@@ -1,31 +1,36 @@
 public import Primitives
 
-/// With what is sealed that is put aside for a customer. Without its key nobody reads it, so archives need not be written again:
-/// who is forgotten loses all keys, and what is kept only for some time has a key that goes when the time is over.
+/// The keys that seal a customer's archived data.
+///
+/// Data is unreadable without its key, so archives never need rewriting. Erasure deletes all keys. Data with a limited
+/// retention is sealed with a term key, which is deleted when the term ends.
 public struct CustomerKeys: EntityMessage, Equatable {
     public struct Term: Sendable, Equatable, WireValue {
         public let end: Instant
         public let key: [UInt8]
     }
 
-    /// More than can be under way at once: see ``end(from:until:)``.
+    /// More terms than can be active at once: see ``end(from:until:)``.
     private static let termLimit = 1_000
     private static let day: Int64 = 86_400_000_000
 
-    /// Of what is kept as long as the journey; empty while nothing was sealed.
+    /// The permanent key, for data that is retained as long as the journey. Empty until something is sealed.
     public private(set) var lasting: [UInt8] = []
-    /// The first to end first.
+    /// The term keys, in order of expiry.
     public private(set) var terms: [Term] = []
 
     public init(lasting: [UInt8] = []) { self.lasting = lasting }
 
-    /// At which time of the day keys go: drawn with the first key, or those of all customers would go at once.
+    /// The time of day at which term keys expire. It derives from the permanent key, so that the keys of all customers
+    /// do not expire at once.
     private var phase: Int64 {
         lasting.prefix(4).reduce(0) { $0 << 8 | Int64($1) } % (Self.day / 1_000_000) * 1_000_000
     }
 
-    /// When the key goes of what happened at one time and is kept until another: at most an eighth of its time after it, or a day if that is longer. Many events share
-    /// a key so: whatever is told, a customer has some hundreds at most.
+    /// Returns when the key expires for an event at `time` that is retained until `until`.
+    ///
+    /// The key outlives the event by at most an eighth of the retention period, or by a day if that is longer. Many
+    /// events therefore share a key, and a customer has at most a few hundred keys, whatever events arrive.
     private func end(from time: Instant, until: Instant?) -> Instant? {
         guard let until else { return nil }
         let days = max(1, (until - time).microseconds / Self.day)
@@ -35,19 +40,20 @@ public struct CustomerKeys: EntityMessage, Equatable {
         return Instant(microseconds: min(steps, .max / step - 2) * step + step + phase)
     }
 
-    /// That of an event; nil where it is gone, or was never there.
+    /// Returns an event's key, or nil if the key has expired or never existed.
     func key(of event: JourneyEvent) -> [UInt8]? {
         guard let end = end(from: event.time, until: event.until) else { return lasting.isEmpty ? nil : lasting }
         return terms.first { $0.end == end }?.key
     }
 
-    /// The end of the term whose key is missing for such an event; nil where it needs none, or has it, or there is no room.
+    /// Returns the end of the term that such an event needs a key for. Returns nil if it needs no term key, the key
+    /// exists, or the limit of terms is reached.
     public func missingTermEnd(from time: Instant, until: Instant?) -> Instant? {
         guard let end = end(from: time, until: until), terms.count < Self.termLimit else { return nil }
         return terms.contains { $0.end == end } ? nil : end
     }
 
-    /// Of keys that come from outside.
+    /// Whether keys from outside the cluster are well-formed.
     var canSeal: Bool {
         !lasting.isEmpty && terms.allSatisfy { $0.key.count == lasting.count }
             && zip(terms, terms.dropFirst()).allSatisfy { $0.end < $1.end }

@@ -1,11 +1,11 @@
 internal import Primitives
 
-/// A customer leaves for a backup, and comes back from one.
+/// Exports a customer for a backup, and restores it.
 extension CustomerState {
     var copy: CustomerReply {
         guard created != nil else { return .unknown }
         var bare = self
-        // What is kept only for some time is in the journey, sealed with a key that goes.
+        // Omit events with a limited retention. The archived journey has them, sealed with keys that expire.
         bare.history.removeExpiringEvents()
         var writer = ByteWriter()
         bare.encodeState(into: &writer)
@@ -20,13 +20,13 @@ extension CustomerState {
             outgoing: after.identifiers.map { .logged(IdentifierCommand.hold(id), to: $0.description) })
     }
 
-    /// Nil where the bytes are no customer.
+    /// Returns nil if the bytes are not a valid customer.
     func restored(from bytes: [UInt8]) -> CustomerState? {
         var reader = ByteReader(bytes)
         guard var state = try? CustomerState(key: id.key, decodingState: &reader), (try? reader.finish()) != nil,
             state.created != nil, state.revision < .max / 2
         else { return nil }
-        // Conversations that come back tell of themselves.
+        // Restored conversations that are open register themselves again.
         state.history.clearOpen()
         return state
     }

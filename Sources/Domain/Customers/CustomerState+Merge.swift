@@ -1,10 +1,10 @@
 internal import Primitives
 
-/// Several customers who turn out to be one.
+/// Merges customers that turn out to be the same person.
 ///
-/// They stay what they are, with what happens to each, and are only told as one: so that whoever was merged by mistake gets back
-/// all that is its own. One stands for the others, and nobody is merged into those: of two who are merged into each other at the
-/// same moment, neither is.
+/// They remain separate entities with separate histories, and are only presented as one. Undoing a wrong merge
+/// therefore returns all of each customer's data. One primary represents the others, and no customer can be merged into
+/// those others. If two customers are merged into each other concurrently, neither merge takes effect.
 extension CustomerState {
     public static let mergedLimit = 20
 
@@ -13,7 +13,7 @@ extension CustomerState {
             if created == nil { .unknown } else if let primary { .isMerged(primary) } else if other == id {
                 .isMerged(id)
             } else if merged.count == Self.mergedLimit, !merged.contains(other) { .crowded } else { nil }
-        // The other one may believe itself merged, of a life of this one that was lost.
+        // The other customer may still record a merge into this one from before this shard lost its log.
         if let refusal { return Decision(refusal, outgoing: [.logged(CustomerCommand.leave(id), to: other.key)]) }
         return send(CustomerCommand.join(id), to: other, merged.contains(other) ? [] : [.merged(other)])
     }
@@ -39,13 +39,13 @@ extension CustomerState {
         return Decision(.done, events: [.joined(primary)])
     }
 
-    /// Who is forgotten leaves nobody behind who believes to be one with it.
+    /// Returns the messages that undo all merges of an erased customer, so that no other customer still refers to it.
     func unmergeMessages() -> [Outgoing] {
         merged.map { .logged(CustomerCommand.leave(id), to: $0.key) }
             + [primary].compactMap(\.self).map { .logged(CustomerCommand.unmerge(id), to: $0.key) }
     }
 
-    /// What those of a lost shard have forgotten.
+    /// Returns the messages that repeat the merges with customers whose shard lost its log.
     func mergeResends(after shard: ShardID, of shardCount: UInt32) -> [Outgoing] {
         let isLost = { (other: CustomerID) in other.entity.shard(of: shardCount) == shard }
         let joins = merged.filter(isLost).map { Outgoing.logged(CustomerCommand.join(id), to: $0.key) }

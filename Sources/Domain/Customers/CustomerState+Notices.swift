@@ -1,6 +1,7 @@
 internal import Primitives
 
-/// The events that a customer publishes. They hold ids and names of fields, never values, because erasure does not reach them.
+/// The events that a customer publishes. They hold ids and names of fields, never values, because erasure does not
+/// reach them.
 extension CustomerState {
     /// Returns what to publish when `events` are applied to this state.
     func notices(of events: [CustomerEvent], at now: Instant) -> [Notice] {

@@ -1,8 +1,8 @@
 public import Primitives
 
-/// A customer as a value: by what it is known, and what is known of it (CE05).
+/// The replicated state of a customer: identifiers, profile and recent history (decision 0026).
 ///
-/// It alone says by what it is known; each identifier is told, and finds it from then on.
+/// The customer is the authority on its identifiers. It notifies each identifier entity, which then resolves to it.
 public struct CustomerState: Entity, Equatable {
     public typealias Command = CustomerCommand
     public typealias Event = CustomerEvent
@@ -10,7 +10,8 @@ public struct CustomerState: Entity, Equatable {
 
     public static var kind: EntityKind { .customer }
     public static var rests: Bool { true }
-    /// What conversations tell is for the next one; whoever asks before has it all the same.
+    /// Journey events matter mainly to the next conversation, so they can wait for a batch. A read in the meantime
+    /// still sees them.
     public static var batchDelay: TimeSpan { .milliseconds(500) }
     public static var dueCommand: CustomerCommand { .due }
     public static func recoveredCommand(_ shard: ShardID) -> CustomerCommand { .recovered(shard) }
@@ -20,21 +21,21 @@ public struct CustomerState: Entity, Equatable {
     private static let version: UInt8 = 1
 
     public let id: CustomerID
-    /// Nil until somebody has created or met it.
+    /// Nil until the customer is created, explicitly or by a first contact.
     public private(set) var created: Instant?
     public private(set) var identifiers: [CustomerIdentifier] = []
     public private(set) var profile = CustomerProfile()
-    /// Counted up with each change of what is above.
+    /// Incremented by each change of the identifiers or the profile.
     public private(set) var revision: UInt64 = 0
     public internal(set) var history = RecentHistory()
-    /// Into whom it is merged.
+    /// The customer that this one is merged into.
     public private(set) var primary: CustomerID?
-    /// Who is merged into it.
+    /// The customers that are merged into this one.
     public private(set) var merged: [CustomerID] = []
 
     public init(key: String) { id = CustomerID(key) }
 
-    /// What is kept only for some time is over then.
+    /// The next expiry of an event with a limited retention.
     public func nextDue(soft: Soft) -> Instant? { history.nextEnd }
     public var isGone: Bool { created == nil }
     public var view: CustomerView? { created == nil ? nil : CustomerView(self) }
@@ -60,7 +61,7 @@ public struct CustomerState: Entity, Equatable {
             guard revision == self.revision else { return Decision(.changedMeanwhile) }
             return change(profile, identifiers, in: context)
         case .tell(let events, let step):
-            // A conversation knows its customer before that one has heard of itself.
+            // A conversation's message can arrive before the command that creates the customer.
             guard created != nil || step != nil else { return Decision(.unknown) }
             if created == nil, case .unlinked = step { return Decision(.unknown) }
             let archived = events.compactMap { history.hasArchived($0) ? nil : $0.archived() }
@@ -75,7 +76,7 @@ public struct CustomerState: Entity, Equatable {
             return Decision(.done, events: [.erased], outgoing: messages + unmergeMessages(), erasesCachedReplies: true)
         case .recovered(let shard):
             let lost = history.open.filter { $0.entity.shard(of: context.shardCount) == shard }
-            // Those of a lost shard have forgotten whose they are.
+            // The identifiers on a shard that lost its log no longer know their holders.
             let orphaned = identifiers.filter { $0.entity.shard(of: context.shardCount) == shard }
             return Decision(
                 .done, events: lost.map { .told([], .lost($0)) },
@@ -93,7 +94,7 @@ public struct CustomerState: Entity, Equatable {
 
     private func add(_ event: JourneyEvent, in context: DecisionContext) -> Decision<CustomerState> {
         guard created != nil else { return Decision(.unknown) }
-        // It took longer than anybody was to hear of it.
+        // The event's retention ended before it arrived.
         if event.isOver(at: context.now) { return Decision(.done) }
         return Decision(.done, events: [.told([event], nil)], archived: [event.archived()])
     }
@@ -114,7 +115,8 @@ public struct CustomerState: Entity, Equatable {
             archived: entries.map { $0.archived() })
     }
 
-    /// What the journey hears of a change: which parts, never what they say, since it is not sealed.
+    /// Returns the journey event for a change. It names the changed parts but not their values, because it is not
+    /// sealed.
     private func update(to next: CustomerProfile, _ known: [CustomerIdentifier], at now: Instant) -> [JourneyEvent] {
         let changed = changedParts(next, known).joined(separator: ",")
         guard created != nil, !changed.isEmpty else { return [] }
@@ -165,16 +167,16 @@ public struct CustomerState: Entity, Equatable {
     }
 }
 
-/// What is known of a customer beside its history.
+/// A customer's data, apart from identifiers and history.
 public struct CustomerProfile: Sendable, Equatable, WireValue {  // wire: since=23
     public static let attributeLimit = 100
     public static let divisionLimit = 100
 
     public var name: String?
-    /// As rules name it, such as `gold`.
+    /// The name that rules use, such as `gold`.
     public var segment: String?
     public var attributes: [Attribute]  // wire: limit=Self.attributeLimit
-    /// One for each purpose that the customer has spoken of.
+    /// At most one for each purpose.
     public var consents: [Consent]  // wire: limit=Consent.limit
     /// The divisions that the customer belongs to besides those of its conversations.
     public var divisions: [String] = []  // wire: since=24 limit=Self.divisionLimit

@@ -1,6 +1,6 @@
 public import Primitives
 
-/// What may be told of a customer.
+/// A customer as queries return it.
 public struct CustomerView: Sendable, Equatable, WireValue {
     public let id: CustomerID
     public let created: Instant
@@ -43,14 +43,14 @@ public struct CustomerView: Sendable, Equatable, WireValue {
         merged = try reader.readList(limit: CustomerState.mergedLimit)
     }
 
-    /// With its last events open, as far as these are their keys.
+    /// Returns the view with those recent events decrypted that the keys can open.
     public func opened(with keys: CustomerKeys, by sealer: any Sealer) -> CustomerView {
         var view = self
         view.history.open(with: keys, by: sealer)
         return view
     }
 
-    /// With those who are merged into it, as one; what it says itself goes before what they say.
+    /// Combines the customer with those merged into it. Its own values take precedence.
     public func joined(with others: [CustomerView]) -> CustomerView {
         others.reduce(into: self) { whole, other in
             whole.identifiers += other.identifiers.filter { !whole.identifiers.contains($0) }

@@ -1,7 +1,8 @@
 public import Primitives
 
-/// The keys of one customer in the key store, a Raft group of its own: no shard's log, snapshot or archive ever has them
-/// (architecture, section 7). They are made when something is first to be sealed.
+/// One customer's keys in the key store, which is a separate Raft group (decision 0032).
+///
+/// No shard's log, snapshot or archive ever contains them. They are created when data first needs sealing.
 public struct DataKeysState: Entity, Equatable {
     public typealias Command = DataKeysCommand
     public typealias Event = DataKeysEvent
@@ -20,7 +21,7 @@ public struct DataKeysState: Entity, Equatable {
 
     public init(key: String) {}
 
-    /// The key of what is kept only for some time goes then.
+    /// The next expiry of a term key.
     public func nextDue(soft: Soft) -> Instant? { keys.terms.first?.end }
     public var isGone: Bool { keys.lasting.isEmpty }
 
@@ -66,13 +67,12 @@ public struct DataKeysState: Entity, Equatable {
     }
 }
 
-/// Each is answered with the keys that there are afterwards. None may come with a ``RequestKey``, whose answer
-/// would be kept.
+/// Every command replies with the resulting keys. None may carry a ``RequestKey``, because the reply would be cached.
 public enum DataKeysCommand: EntityCommand, Equatable {
     case view
-    /// The lasting key, and that of what happened at one time and is kept until another, where they are missing.
+    /// Creates the permanent key, and the term key for data from `from` that is retained until `until`, if missing.
     case make(from: Instant, until: Instant?)
-    /// As the backups' file of keys has them; keys that are there stay.
+    /// Restores keys from the backups' key file. Existing keys are not replaced.
     case restore(CustomerKeys)
     case due
     case erase
@@ -112,9 +112,9 @@ public enum DataKeysCommand: EntityCommand, Equatable {
 
 public enum DataKeysEvent: WireValue, Equatable {
     case made(CustomerKeys)
-    /// The key of what is put aside from now on and kept until about then.
+    /// A term key was created, for data that is archived from now on and retained until about this time.
     case termBegun([UInt8], until: Instant)
-    /// Keys whose time is over go.
+    /// Expired term keys were deleted.
     case timePassed
     case erased
 

@@ -10,7 +10,8 @@ public enum ErasureCommand: EntityCommand, Equatable {  // wire: since=23
     /// Records the nodes' progress.
     // wire: tag=4 0.as=varint openConversations.as=varint
     case note(UInt64, Erasure.Stage, openConversations: UInt64)
-    /// Records that keys are about to leave the cluster, or have come from outside. Returns all erasures and the last number.
+    /// Records that keys are about to leave the cluster, or have come from outside. Returns all erasures and the last
+    /// number.
     case readKeys  // wire: tag=5
     /// Records that the keys read at this number have replaced all older ones. Returns no number if newer keys were
     /// written before, because the file may have lost them.
@@ -23,10 +24,12 @@ public enum ErasureCommand: EntityCommand, Equatable {  // wire: since=23
     case confirm(UInt64, participant: String, owner: String)  // wire: tag=9 since=24 0.as=varint
     /// Sent by an erased conversation. The list publishes it, which orders it before the erasure's `purged` event.
     case conversationErased(ConversationID, division: String)  // wire: tag=10 since=24
-    /// Stores a customer's identifiers for the participants, if there are any. Returns the erasure, or none at the limit.
+    /// Stores a customer's identifiers for the participants, if there are any. Returns the erasure, or none at the
+    /// limit.
     // wire: tag=11 since=25 0.as=varint 2.limit=CustomerState.identifierLimit
     case retain(UInt64, CustomerID, [CustomerIdentifier])
-    /// Returns all participants and a page of retained identifiers: those of these customers, or of all if none is named.
+    /// Returns all participants and a page of retained identifiers: those of these customers, or of all if none is
+    /// named.
     case retained([CustomerID], after: String)  // wire: tag=12 since=25 0.limit=RetainedIdentifiers.pageLimit
     /// Records that no disk has the identifiers that were released up to this step.
     case identifiersPurged(UInt64)  // wire: tag=13 since=25 0.as=varint

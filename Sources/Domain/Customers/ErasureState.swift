@@ -1,14 +1,15 @@
 public import Primitives
 
-/// A wish to forget customers, and how far that is.
+/// A request to erase customers, and its progress.
 public struct Erasure: Sendable, Equatable, WireValue {
     public enum Stage: UInt8, WireValue, CustomStringConvertible {  // wire: since=23
-        /// What entities know of them is being taken away.
+        /// The customers' data is being removed from the entities.
         case erasing = 0
-        /// No entity knows them; what disks hold from before is being removed. A late word of a conversation may bring one back:
-        /// then this begins anew.
+        /// No entity has the data any more, and older data is being removed from the disks. A late message from a
+        /// conversation can recreate a customer, which restarts the erasure.
         case purging = 1
-        /// No node has anything, but the file of keys that goes with the backups was read before entities had forgotten, and may open them.
+        /// No node has the data. But the backups' key file was read before the entities were erased, so it may still
+        /// decrypt the customers' records.
         case awaitingBackup = 3
         case done = 2
 
@@ -21,7 +22,7 @@ public struct Erasure: Sendable, Equatable, WireValue {
             }
         }
 
-        /// Whether nodes have still something to do.
+        /// Whether the nodes still have work to do.
         public var isPending: Bool { self == .erasing || self == .purging }
     }
 
@@ -31,11 +32,11 @@ public struct Erasure: Sendable, Equatable, WireValue {
     public let customers: [CustomerID]
     public let asked: Instant
     public fileprivate(set) var stage = Stage.erasing
-    /// Conversations with them that go on: they are waited for.
+    /// The number of the customers' open conversations, which the erasure waits for.
     public fileprivate(set) var openConversations: UInt64 = 0
     /// When the last stage began, or a participant last confirmed.
     public fileprivate(set) var changed: Instant
-    /// A stage that began later has a higher one, in the whole list.
+    /// Orders stage changes across the whole list: a stage that began later has a higher step.
     public fileprivate(set) var step: UInt64
 
     fileprivate init(_ number: UInt64, _ customers: [CustomerID], at time: Instant) {
@@ -70,7 +71,7 @@ public struct Erasure: Sendable, Equatable, WireValue {
     }
 }
 
-/// All erasures of the cluster, so that none is forgotten with the node that was asked.
+/// The list of all erasures. It is replicated, so that no request is lost with the node that received it.
 public struct ErasureState: Entity, Equatable {
     public typealias Command = ErasureCommand
     public typealias Event = ErasureEvent
@@ -84,15 +85,16 @@ public struct ErasureState: Entity, Equatable {
     public static let id = EntityID(.erasures, "all")
     /// The most erasures that are pending or wait for a participant.
     public static let pendingLimit = 5_000
-    /// Of those with which the nodes are through, the last ones.
+    /// The number of recent erasures that are retained in each stage after the nodes have finished.
     private static let limits: [Erasure.Stage: Int] = [.awaitingBackup: 10_000, .done: 1_000]
     static let limit = pendingLimit + limits.values.reduce(0, +)
 
-    /// The last number that was given, to an erasure or to a stage of one.
+    /// The last number that was assigned to an erasure or to one of its stages.
     private var last: UInt64 = 0
-    /// In the order in which they were asked for.
+    /// In order of request.
     private var erasures: [Erasure] = []
-    /// Whose entities had not forgotten by this number may be in the backups' file of keys; nil: there is no such file.
+    /// The backups' key file may contain customers whose entities were not erased by this number. Nil if there is no
+    /// such file.
     private var backedUp: UInt64?
     private var participants: [ErasureParticipant] = []
     private var retained: [RetainedIdentifiers] = []
@@ -203,7 +205,8 @@ public struct ErasureState: Entity, Equatable {
             erasures.append(Erasure(last, customers, at: time))
         case .noted(let number, let stage, let open):
             guard let position = erasures.firstIndex(where: { $0.number == number }) else { return }
-            // Not by the wish: until purging begins, more conversations may turn out to be theirs.
+            // Compare the step, not the request's number: until purging begins, more conversations can turn out to
+            // belong to these customers.
             let isInBackups = erasures[position].step > backedUp ?? .max
             begin(stage == .done && isInBackups ? .awaitingBackup : stage, at: position, time)
             erasures[position].openConversations = open

@@ -1,9 +1,8 @@
 public import Primitives
 
-/// Who holds an identifier: an index beside the customers, who say themselves by what they are known.
+/// The index entry from an identifier to the customers who hold it. Each customer is the authority on its identifiers.
 ///
-/// Whoever comes first with an identifier that nobody holds is its customer from then on, wherever else somebody asks at the same
-/// moment.
+/// The first candidate for an unheld identifier becomes its holder, even if other nodes resolve it concurrently.
 public struct IdentifierState: Entity, Equatable {
     public typealias Command = IdentifierCommand
     public typealias Event = IdentifierEvent
@@ -15,22 +14,22 @@ public struct IdentifierState: Entity, Equatable {
     public static func recoveredCommand(_ shard: ShardID) -> IdentifierCommand { .recovered(shard) }
     public static func freshSoft() -> Soft { Soft() }
 
-    /// Customers who may share one identifier. Already two of them are told from each other by somebody else.
+    /// The most customers that can share one identifier. With two or more, the identifier alone cannot select one.
     public static let holderLimit = 20
-    /// Beyond it the oldest mention is let go, and no erasure finds that conversation.
+    /// Beyond this limit the oldest mention is dropped, and an erasure no longer finds that conversation.
     public static let mentionLimit = 1_000
     private static let version: UInt8 = 1
 
-    /// Nil where no identifier can have this key.
+    /// Nil if the key is not a valid identifier.
     let identifier: CustomerIdentifier?
     public private(set) var holders: [CustomerID] = []
-    /// Conversations that came with it and are nobody's, the oldest first: no journey leads an erasure to them.
+    /// The anonymous conversations that carried the identifier, oldest first. No journey leads an erasure to them.
     public private(set) var mentions: [ConversationID] = []
 
     public init(key: String) { identifier = CustomerIdentifier(key) }
 
     public func nextDue(soft: Soft) -> Instant? { nil }
-    /// Its name alone may say whose it was.
+    /// An unused entry must be deleted, because its key alone is personal data.
     public var isGone: Bool { holders.isEmpty && mentions.isEmpty }
 
     public func decide(
@@ -55,7 +54,7 @@ public struct IdentifierState: Entity, Equatable {
             let isChange = mentions.contains(conversation) != stands
             return Decision(reply, events: isChange ? [.mentioned(conversation, stands: stands)] : [])
         case .recovered(let shard):
-            // Customers of a lost shard are gone; who comes next is a new one.
+            // The customers of a shard that lost its log are gone, so the next contact creates a new customer.
             let lost = holders.filter { $0.entity.shard(of: context.shardCount) == shard }
             let gone = mentions.filter { $0.entity.shard(of: context.shardCount) == shard }
             return Decision(reply, events: lost.map { .letGo($0) } + gone.map { .mentioned($0, stands: false) })
@@ -88,15 +87,15 @@ public struct IdentifierState: Entity, Equatable {
 
 public enum IdentifierCommand: EntityCommand, Equatable {
     case holders
-    /// Whose it is; the candidate's, if it was nobody's.
+    /// Returns the holders. If there are none, the candidate becomes the holder.
     case resolve(CustomerID)
-    // From the customer, logged.
+    // Logged messages from the customer.
     case hold(CustomerID)
     case letGo(CustomerID)
     case recovered(ShardID)
-    /// Its holders, and the conversations of nobody that came with it.
+    /// Returns the holders, and the anonymous conversations that carried the identifier.
     case mentions
-    /// From a conversation, logged: it is one of those, or no longer.
+    /// A logged message from a conversation, which adds or removes its mention.
     case mention(ConversationID, stands: Bool)
 
     public typealias Reply = IdentifierReply
@@ -171,10 +170,10 @@ public enum IdentifierEvent: WireValue, Equatable {
     }
 }
 
-/// Who holds the identifier, after a `resolve` the candidate at least; the first one has held it for the longest.
+/// The identifier's holders, earliest first. After a `resolve` there is at least one.
 public struct IdentifierReply: EntityMessage, Equatable {
     public let holders: [CustomerID]
-    /// Only where they were asked for.
+    /// Filled only in the reply to `mentions`.
     public let mentions: [ConversationID]
 
     public init(_ holders: [CustomerID], mentions: [ConversationID] = []) {

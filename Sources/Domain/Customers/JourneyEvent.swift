@@ -1,8 +1,8 @@
 public import Primitives
 
-/// Something that happened with a customer, on whatever channel.
+/// An event in a customer's journey, on any channel.
 public struct JourneyEvent: Sendable, Equatable, WireValue {
-    /// Those that conversations tell; anybody else may tell of others.
+    /// The types that conversations produce. Other sources may use further types.
     public enum Kind: String, Sendable, CaseIterable {
         case customerStartEvent, customerEndEvent, acdStartEvent, acdEndEvent, userStartEvent, userEndEvent, wrapUpEvent
         case afterCallWorkEvent, outboundInitEvent, contactUpdateEvent, flowStartEvent, flowEndEvent
@@ -13,15 +13,15 @@ public struct JourneyEvent: Sendable, Equatable, WireValue {
     public static let attributeLimit = 20
     private static let unverifiedMark = Attribute("unverified", "true")
 
-    /// As `customerStartEvent`.
+    /// For example `customerStartEvent`.
     public let type: String
     public let time: Instant
     public let conversation: ConversationID?
-    /// Empty while they are sealed.
+    /// Empty while the event is sealed.
     public private(set) var attributes: [Attribute]
-    /// The attributes, for whoever has the customer's keys; empty where they are open.
+    /// The attributes, encrypted with the customer's keys. Empty if the event is not sealed.
     private var seal: [UInt8] = []
-    /// Nobody is told of it from then on (``EventType``); nil: it is kept as long as the journey.
+    /// The time from which no reader receives it (``EventType``). If nil, it is retained as long as the journey.
     public let until: Instant?
 
     public init(
@@ -61,11 +61,11 @@ public struct JourneyEvent: Sendable, Equatable, WireValue {
     }
 }
 
-/// What others have told can be read with the customer's keys alone.
+/// Sealing: the attributes of external events can be read only with the customer's keys.
 extension JourneyEvent {
     public var isSealed: Bool { !seal.isEmpty }
 
-    /// Without its attributes where the key is gone: its time is over then.
+    /// Encrypts the attributes. If the key no longer exists, the event has expired and its attributes are dropped.
     public func sealed(with keys: CustomerKeys, by sealer: any Sealer) -> JourneyEvent {
         guard !attributes.isEmpty else { return self }
         var event = self
@@ -74,7 +74,7 @@ extension JourneyEvent {
         return event
     }
 
-    /// As it is where the keys do not open it.
+    /// Decrypts the attributes. Returns the event unchanged if the keys cannot open it.
     public func opened(with keys: CustomerKeys, by sealer: any Sealer) -> JourneyEvent {
         guard isSealed, let details = keys.key(of: self).flatMap({ sealer.open(seal, with: $0) }),
             let attributes = try? Self.attributes(in: details)
@@ -95,7 +95,7 @@ extension JourneyEvent {
         return attributes
     }
 
-    /// The form in which it is put aside (docs/log-format.md).
+    /// Returns the encoding for the archive (docs/log-format.md).
     public func archived() -> Archived {
         var writer = ByteWriter()
         writer.write(type)
@@ -120,12 +120,12 @@ extension JourneyEvent {
     }
 }
 
-/// What a conversation means to its customer.
+/// The effect of a conversation on its customer's recent history.
 public enum ContactStep: Sendable, Equatable, WireValue {
     case began(ConversationID, treatment: String?)
-    /// `agent` has talked with the customer last, if anybody has.
+    /// `agent` is the last agent who talked with the customer, if any.
     case ended(ConversationID, isAbandoned: Bool, agent: AgentID?)
-    /// Its shard has lost it.
+    /// The conversation was lost with its shard's log.
     case lost(ConversationID)
     case unlinked(RemovedLink)
 
@@ -162,9 +162,9 @@ public enum ContactStep: Sendable, Equatable, WireValue {
     }
 }
 
-/// What rules and agents are to know of a customer's last days, kept as events come (CE05, "context usable by rules").
+/// A summary of a customer's last days for rules and agents, updated as events arrive.
 public struct RecentHistory: Sendable, Equatable, WireValue {
-    /// Events that go with an offer.
+    /// The number of events that an offer shows.
     public static let eventCount = 10
     /// How far back contacts count.
     public static let lookBack = TimeSpan.seconds(7 * 86_400)
@@ -173,11 +173,11 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
     struct Contact: Sendable, Equatable, WireValue {
         let ended: Instant
         let isAbandoned: Bool
-        /// Who has talked with the customer last.
+        /// The last agent who talked with the customer.
         let agent: AgentID?
     }
 
-    /// The newest last; the archive has all of them.
+    /// Newest last. The archive has all events.
     public private(set) var events: [JourneyEvent] = []
     /// Conversations that have not ended, the oldest first.
     public private(set) var open: [ConversationID] = []
@@ -216,7 +216,7 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
         removed.contains { $0.conversation == event.conversation && event.time < $0.time }
     }
 
-    /// When the first event is over that is kept only for some time.
+    /// The earliest expiry among the events with a limited retention.
     var nextEnd: Instant? { events.compactMap(\.until).min() }
 
     mutating func pass(to time: Instant) { events.removeAll { $0.isOver(at: time) } }
@@ -237,7 +237,7 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
         return whole
     }
 
-    /// Contacts of the last days that have ended, and those of them in which the customer gave up.
+    /// Counts the contacts that ended within ``lookBack``, and those of them that the customer abandoned.
     public func contacts(at now: Instant) -> (all: Int, abandoned: Int) {
         let recent = contacts.filter { now - $0.ended < Self.lookBack }
         return (recent.count, recent.count { $0.isAbandoned })
@@ -246,12 +246,12 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
     /// Whether the customer has ever had a conversation. The newest contact is retained whatever its age.
     public var hasConversations: Bool { !open.isEmpty || !contacts.isEmpty || !removed.isEmpty }
 
-    /// Whether something had ended in the days before then.
+    /// Whether a contact ended within ``lookBack`` before the given time.
     package func hadContact(before time: Instant) -> Bool {
         contacts.contains { $0.ended < time && time - $0.ended < Self.lookBack }
     }
 
-    /// Who has talked with the customer last, in the last days.
+    /// Returns the last agent who talked with the customer within ``lookBack``.
     public func lastAgent(at now: Instant) -> AgentID? {
         contacts.last { $0.agent != nil && now - $0.ended < Self.lookBack }?.agent
     }

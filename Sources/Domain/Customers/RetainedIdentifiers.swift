@@ -10,6 +10,7 @@ public struct RetainedIdentifiers: Sendable, Equatable, WireValue {  // wire: si
     public let erasure: UInt64  // wire: as=varint
     public let customer: CustomerID
     public internal(set) var identifiers: [CustomerIdentifier]  // wire: limit=CustomerState.identifierLimit
-    /// The step at which the last confirmation emptied `identifiers`. Logs and snapshots have them until the next purge.
+    /// The step at which the last confirmation emptied `identifiers`. Logs and snapshots have them until the next
+    /// purge.
     public internal(set) var released: UInt64?
 }

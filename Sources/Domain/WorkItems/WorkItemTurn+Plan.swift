@@ -93,7 +93,7 @@ extension WorkItemProgress {
     fileprivate var dueSoonTime: Instant? { isDueSoon ? nil : plan.dueSoon }
     fileprivate var dueTime: Instant? { isOverdue ? nil : plan.dueDate }
 
-    /// Returns the next time at which a decision would change something without an answer from the queue.
+    /// Returns the next time at which a decision would change something without a reply from the queue.
     func nextTimer(in conversation: ConversationState) -> Instant? {
         guard conversation.isActive else { return nil }
         var next = Instant.earlier(dueSoonTime, dueTime)

@@ -3,7 +3,7 @@ internal import Primitives
 /// One decision of a work item.
 ///
 /// A command only records what is wanted: a bin, a pause, an agent. ``reconcile()`` then issues or withdraws the ticket
-/// to match, and runs again after each answer of the queue.
+/// to match, and runs again after each reply from the queue.
 struct WorkItemTurn {
     let before: WorkItemState
     let context: DecisionContext

@@ -2,8 +2,9 @@ public import Primitives
 
 /// Data of a schema or table that is too large, or changes too often, for the configuration (decision 0049).
 ///
-/// It asks the centre at growing intervals whether a ``RuleRecord`` still uses it, and deletes itself after two negative
-/// replies. Storing it again voids those replies, so a writer can store first and commit its record afterwards.
+/// It asks the centre at growing intervals whether a ``RuleRecord`` still uses it, and deletes itself after two
+/// negative replies. Storing it again voids those replies, so a writer can store first and commit its record
+/// afterwards.
 public struct RuleDataState: Entity, Equatable {
     public typealias Command = RuleDataCommand
     public typealias Event = RuleDataEvent

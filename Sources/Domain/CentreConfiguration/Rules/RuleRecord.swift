@@ -1,6 +1,7 @@
 public import Primitives
 
-/// The configuration's entry for a rules schema or decision table. It refers to its documents by digest (decision 0049).
+/// The configuration's entry for a rules schema or decision table. It refers to its documents by digest (decision
+/// 0049).
 public struct RuleRecord: Sendable, Equatable, WireValue {  // wire: since=24
     /// The most published versions that are retained.
     public static let versionLimit = 50

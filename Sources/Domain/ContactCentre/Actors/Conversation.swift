@@ -39,7 +39,8 @@ public distributed actor Conversation: EntityActor {
         try await send(.add(added, media, queue, after: previous, by: agent))
     }
 
-    /// Links an anonymous conversation or confirms its link. Returns the result, or nil if there is no such conversation.
+    /// Links an anonymous conversation or confirms its link. Returns the result, or nil if there is no such
+    /// conversation.
     public distributed func identify(as customer: CustomerID) async throws -> ConversationView? {
         guard case .view(let view) = try await send(.identify(customer)) else { return nil }
         return view

@@ -54,7 +54,8 @@ public distributed actor Erasures: EntityActor {
         try await !send(.retain(number, customer, identifiers)).erasures.isEmpty
     }
 
-    /// Returns all participants and a page of retained identifiers: those of these customers, or of all if none is named.
+    /// Returns all participants and a page of retained identifiers: those of these customers, or of all if none is
+    /// named.
     public distributed func retained(of customers: [CustomerID], after cursor: String) async throws -> ErasureReply {
         try await send(.retained(customers, after: cursor))
     }

@@ -51,7 +51,8 @@ public struct Supervision {
     public init(_ context: UseCaseContext) { self.context = context }
 
     /// Runs `action` between two audit entries.
-    /// - Parameter status: maps the result to the status code that the audit stores; 500 and above mean a cluster failure.
+    /// - Parameter status: maps the result to the status code that the audit stores; 500 and above mean a cluster
+    ///   failure.
     /// - Throws: ``Refusal`` or ``CallError``, and only if the action did not run.
     public func intervene<Value>(
         _ request: Request, action: () async throws -> Value, status: (Result<Value, any Error>) -> Int

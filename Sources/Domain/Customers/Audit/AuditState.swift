@@ -1,8 +1,9 @@
 public import Primitives
 
-/// What was done with what is kept of a customer, or by supervisors: all is put aside, and nothing is in the state.
+/// An audit trail of accesses to a customer's data, or of supervisors' interventions. Entries go to the archive, and
+/// the state is empty.
 ///
-/// The customer does not keep it itself: it is still known when that one is forgotten.
+/// It is separate from the customer entity, so that the trail survives the customer's erasure.
 public struct AuditState: Entity, Equatable {
     public typealias Command = AuditCommand
     public typealias Event = String
@@ -18,7 +19,7 @@ public struct AuditState: Entity, Equatable {
     public init(key: String) {}
 
     public static func id(of customer: CustomerID) -> EntityID { EntityID(.audit, customer.key) }
-    /// Keeps what all supervisors do; no customer has this name.
+    /// The trail of all supervisors' interventions. No customer has this name.
     public static var supervision: EntityID { EntityID(.audit, "supervision") }
 
     public func nextDue(soft: Soft) -> Instant? { nil }
@@ -48,7 +49,7 @@ public struct AuditState: Entity, Equatable {
 public enum AuditCommand: EntityCommand, Equatable {
     case note(AuditEntry)
     case due
-    /// For ``AuditState/supervision``, which takes no other notes.
+    /// Only for ``AuditState/supervision``, which takes no other entries.
     case intervene(Intervention)
 
     public typealias Reply = AuditReply
@@ -77,21 +78,21 @@ public enum AuditCommand: EntityCommand, Equatable {
     }
 }
 
-/// It is kept.
+/// Confirms that the entry is stored.
 public struct AuditReply: EntityMessage, Equatable {
     public init() {}
     public func encode(into writer: inout ByteWriter) {}
     public init(from reader: inout ByteReader) throws(WireError) {}
 }
 
-/// Who has done what, when and where.
+/// An audited action, with its author, time and node.
 public struct AuditEntry: Sendable, Equatable, WireValue {
     public let time: Instant
     /// The subject of the token.
     public let who: String
-    /// As `customer.read`.
+    /// The action, such as `customer.read`.
     public let what: String
-    /// The node that was asked.
+    /// The node that received the request.
     public let node: String
 
     public init(_ what: String, by who: String, on node: NodeID, at time: Instant) {

@@ -1,8 +1,8 @@
 public import Primitives
 
-/// What a supervisor has asked to be done with a conversation or an agent, or what came of that.
+/// The audit record of a supervisor's request concerning a conversation or an agent, or of its outcome.
 public struct Intervention: Sendable, Equatable, WireValue {
-    /// How a conversation or an agent stands, or is to stand, in the words of the API.
+    /// The actual or requested state of a conversation or an agent, as the API names it.
     public struct Standing: Sendable, Equatable, WireValue {
         public let state: String?
         public let queue: String?
@@ -27,14 +27,15 @@ public struct Intervention: Sendable, Equatable, WireValue {
 
     public var entry: AuditEntry
     public let subject: EntityID
-    /// Of the subject: it decides who may read this.
+    /// The subject's division, which decides who may read this record.
     public let division: String
-    /// The words for an agent. For a conversation the name under which that keeps them, and forgets them with its customer.
+    /// For an agent, the reason's text. For a conversation, the name under which the conversation stores the text, so
+    /// that it is erased with the customer.
     public let reason: String?
     public let before: Standing
-    /// What the request names.
+    /// The state that the request asks for.
     public let asked: Standing
-    /// Of the HTTP answer; 0 in the note that is made before anything is done.
+    /// The status of the HTTP response; 0 in the entry that is written before the action.
     public var status: UInt16 = 0
     public var after: Standing?
 
