@@ -14,7 +14,7 @@ public enum Base64URL {
         return String(decoding: text, as: UTF8.self)
     }
 
-    /// The bytes, or nil when `text` is not the canonical text of any.
+    /// Returns the decoded bytes, or nil if `text` is not a canonical encoding.
     public static func decode(_ text: String) -> [UInt8]? {
         var bytes: [UInt8] = []
         var bits: UInt32 = 0

@@ -1,14 +1,14 @@
-/// Why bytes could not be decoded. The reader's position is then of no use; drop the whole message.
+/// A decoding error. The reader's position is undefined afterwards, so drop the whole message.
 public enum WireError: Error, Sendable, Equatable, CustomStringConvertible {
     /// The bytes end before the value does.
     case truncated
     /// A count is larger than the bytes left, or than the limit of its field.
     case tooLong(Int)
-    /// A tag names no known case; `what` says of which type.
+    /// A tag matches no known case. The string names the type.
     case unknownTag(String, Int)
     /// A string is not valid UTF-8.
     case notUTF8
-    /// Bytes are left over behind the value.
+    /// Bytes remain after the value.
     case trailingBytes(Int)
 
     public var description: String {
@@ -22,7 +22,7 @@ public enum WireError: Error, Sendable, Equatable, CustomStringConvertible {
     }
 }
 
-/// Reads what ``ByteWriter`` wrote. Every read is bounded by the bytes that are there; nothing is trusted.
+/// Reads the output of ``ByteWriter``. The input is untrusted, so every read is checked against the remaining bytes.
 public struct ByteReader: Sendable {
     @usableFromInline let bytes: [UInt8]
     @usableFromInline var position: Int
@@ -34,7 +34,7 @@ public struct ByteReader: Sendable {
         end = bytes.count
     }
 
-    /// Reads a part of `bytes` without copying it.
+    /// Reads a copy of a slice.
     public init(_ slice: ArraySlice<UInt8>) {
         bytes = Array(slice)
         position = 0
@@ -176,7 +176,7 @@ public struct ByteReader: Sendable {
         return elements
     }
 
-    /// Says that the value must end here.
+    /// Throws if any bytes remain.
     @inlinable public func finish() throws(WireError) {
         guard remaining == 0 else { throw .trailingBytes(remaining) }
     }

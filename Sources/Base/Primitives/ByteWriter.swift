@@ -1,7 +1,7 @@
-/// Writes the positional binary form of commands, replies, events and records (decision 0002).
+/// Writes the positional binary encoding of commands, replies, events and records (decision 0002).
 ///
-/// Little-endian integers; variable-length counts (LEB128); strings as count and UTF-8. A struct passed `inout`:
-/// a class would pay an exclusivity check at each field.
+/// Little-endian integers; variable-length counts (LEB128); strings as count and UTF-8. It is a struct passed `inout`,
+/// because a class would pay an exclusivity check at each field.
 public struct ByteWriter: Sendable {
     @inlinable static var stageSize: Int { 256 }
 
@@ -105,7 +105,7 @@ public struct ByteWriter: Sendable {
         write(raw: other)
     }
 
-    /// Writes bytes without a count; the reader knows their number.
+    /// Writes bytes without a count; the reader must know the length.
     public mutating func write(raw other: [UInt8]) { other.withUnsafeBufferPointer { append($0) } }
     public mutating func write(raw other: ArraySlice<UInt8>) { other.withUnsafeBufferPointer { append($0) } }
 

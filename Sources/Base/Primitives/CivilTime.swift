@@ -8,7 +8,7 @@ public struct CivilTime: Sendable, Hashable, Comparable {
 
     public init(day: Int64, second: Int64 = 0) { seconds = day * Self.dayLength + second }
 
-    /// nil for a date that no calendar has, such as the 31st of a short month.
+    /// Returns nil for a date that does not exist, such as the 31st of a short month.
     public init?(year: Int64, month: Int64, day: Int64, second: Int64 = 0) {
         // Eras of 400 years that begin in March, so that the leap day ends a year.
         let (shiftedYear, shiftedMonth) = (month <= 2 ? year - 1 : year, (month + 9) % 12)

@@ -24,9 +24,9 @@ public protocol EntityCommand: EntityMessage {
     static func target(_ key: String) -> EntityID
     /// Wraps an embedded command. Returns nil if the kind embeds none.
     static func embedding(_ command: Embedded) -> Self?
-    /// True for a question that never writes, so that a lost answer may be asked for again.
+    /// True for a query that never writes, so that it can be retried when the reply is lost.
     var isRead: Bool { get }
-    /// True where twice is as once, so that it may be sent again without a key.
+    /// True for an idempotent command, which can be retried without an idempotency key.
     var isRepeatable: Bool { get }
 }
 
@@ -37,7 +37,7 @@ extension EntityCommand {
     public var isRepeatable: Bool { isRead }
 }
 
-/// What an entity may know of the world while it decides.
+/// The inputs of a decision, other than the command and the entity's state.
 public struct DecisionContext: Sendable {
     /// Shard time: never earlier than the shard's last entry.
     public let now: Instant
@@ -46,10 +46,10 @@ public struct DecisionContext: Sendable {
     public let shardCount: UInt32
     /// Always nil outside the simulator.
     public let planted: PlantedBug?
-    /// True where every word arrives before anything else happens, and none is lost: nothing is waited for then, and nothing
-    /// is said again. Only the replay of a scenario has it so.
+    /// Whether messages are delivered immediately and without loss. If true, entities skip waits and retransmissions.
+    /// Only scenario replay sets this.
     public let hasInstantDelivery: Bool
-    /// For what is put aside and not for everybody's eyes.
+    /// Encrypts confidential data before it is archived.
     public let sealer: any Sealer
     /// The shard's format. A decision must not log or send an encoding that a later format introduced.
     public let format: FormatVersion
@@ -71,14 +71,15 @@ public struct DecisionContext: Sendable {
     }
 }
 
-/// A message of one entity to another.
+/// A message from one entity to another.
 public struct Outgoing: Sendable, Equatable {
     public enum Delivery: Sendable, Equatable {
-        /// Leaves with the committed entry that caused it; applied exactly once, in order per pair of shards.
+        /// Sent once the entry that caused it is committed. Applied exactly once, in order for each pair of shards.
         case logged
-        /// May be lost, doubled or late; sent from committed state only.
+        /// May be lost, duplicated or delayed. Sent only from committed state.
         case soft
-        /// Soft, and taken for the truth by its receiver: sent only once this replica is confirmed as the leader.
+        /// Like `soft`, but the receiver treats it as authoritative, so it is sent only after this replica has
+        /// confirmed that it is the leader.
         case confirmed
     }
 
@@ -109,9 +110,10 @@ public struct Outgoing: Sendable, Equatable {
     }
 }
 
-/// Something that an entity puts aside: kept for years on the disks of its shard, not in its state, and read again by time.
+/// An entry that an entity archives. The shard's disks store it for years, outside the entity's state, and it is
+/// queried by time.
 public struct Archived: Sendable, Equatable, WireValue {
-    /// When it happened, which may be long before it was told.
+    /// When it happened, which may be long before it was reported.
     public let time: Instant
     public let content: [UInt8]
 
@@ -131,16 +133,16 @@ public struct Archived: Sendable, Equatable, WireValue {
     }
 }
 
-/// What a command comes to: the events to log, the answer, and the messages that follow once it is committed.
+/// The result of a command: the events to log, the reply, and the messages to send after the commit.
 public struct Decision<E: Entity>: Sendable {
     public var events: [E.Event]
     public var reply: E.Command.Reply
-    /// The state with the events applied, where it was made on the way: nobody needs to apply them again.
+    /// The state with the events applied, if the decision has already computed it. This saves applying them again.
     public var after: E?
     public var outgoing: [Outgoing]
     public var notices: [Notice]
     public var archived: [Archived]
-    /// The answers that were kept for this entity hold what is to be forgotten: they go, too.
+    /// Whether to drop the entity's cached replies, because they contain data that is being erased.
     public var erasesCachedReplies: Bool
 
     @inlinable public init(
@@ -157,29 +159,31 @@ public struct Decision<E: Entity>: Sendable {
     }
 }
 
-/// An entity as a value: it decides about commands and applies its own events, and nothing else.
+/// An entity as a value. It only decides commands and applies its own events.
 ///
-/// `decide` is synchronous, fast and pure. `apply` is total and deterministic: every replica that applies the same
-/// events at the same times holds the same state.
+/// `decide` is synchronous, fast and pure. `apply` is total and deterministic: replicas that apply the same events at
+/// the same times have the same state.
 ///
-/// The state has a binary form, for snapshots and state hashes. It never depends on hash order, so that replicas in the
-/// same state hold the same bytes; decoded, it equals what was encoded; and a replica that goes on from the decoded
-/// state decides and applies exactly as one that kept the original. Convention for versions: ``WireValue``.
+/// The state has a binary encoding, for snapshots and state hashes. The encoding never depends on hash order, so equal
+/// states have equal bytes. A decoded state equals the original, and a replica that resumes from it decides and applies
+/// exactly as one that has the original. ``WireValue`` gives the rules for versions.
 public protocol Entity: Sendable {
     associatedtype Command: EntityCommand
     associatedtype Event: WireValue
-    /// Never logged, forgotten by a failover: it may trigger decisions, and no decision is right because of it.
+    /// State that is never logged, and is lost in a failover. It may trigger decisions, but their correctness must not
+    /// depend on it.
     associatedtype Soft: Sendable
 
     static var kind: EntityKind { get }
-    /// False for a kind that never logs: its answers depend on nothing that could be stale.
+    /// False for a kind that never logs, whose replies depend on nothing that could be stale.
     static var isLogged: Bool { get }
-    /// True for a kind without soft state: idle ones are kept as the bytes of their state.
+    /// Whether idle entities are passivated: held in memory only as their encoded state. The kind must have no soft
+    /// state.
     static var rests: Bool { get }
-    /// How long a decision that nobody waits for is kept back, so that others share its record: a record costs as much as the
-    /// decisions in it.
+    /// How long to delay a decision that no caller waits for, so that later decisions can share its log record. The
+    /// overhead of a record is as large as the cost of its decisions.
     static var batchDelay: TimeSpan { get }
-    /// True where the state is that of a new one again: nobody keeps it.
+    /// True if the state equals that of a new entity, so that the shard can drop it.
     var isGone: Bool { get }
     /// The terms under which the shard's index lists this entity.
     var indexTerms: [IndexTerm] { get }
@@ -204,20 +208,20 @@ public protocol Entity: Sendable {
         -> Decision<Self>
     mutating func apply(_ event: Event, at time: Instant)
 
-    /// Writes the state: a version byte, then what ``apply(_:at:)`` has made of the events. The key is not in it.
+    /// Writes a version byte, then the state that ``apply(_:at:)`` has built from the events. The key is not included.
     func encodeState(into writer: inout ByteWriter)
-    /// Reads a state of this or any earlier version; what can be derived is built anew.
+    /// Decodes a state of this or any earlier version, and rebuilds derived data.
     ///
-    /// Total: any bytes give a state or an error. It reads as far as the state goes; the caller says whether more may
-    /// follow.
-    /// - Throws: ``WireError``; for a version that this build does not know, an unknown tag.
+    /// Any input gives a state or an error. Reading stops at the end of the state; the caller decides whether more
+    /// bytes may follow.
+    /// - Throws: ``WireError``. A version that this build does not know is reported as an unknown tag.
     init(key: String, decodingState reader: inout ByteReader) throws(WireError)
 
-    /// When ``dueCommand`` is next to be decided: the earliest timer of the logged and of the soft state.
+    /// Returns when ``dueCommand`` must next run: the earliest timer of the logged state and the soft state.
     func nextDue(soft: Soft) -> Instant?
-    /// The command that a timer that has come due amounts to.
+    /// The command that the shard runs when a timer is due.
     static var dueCommand: Command { get }
-    /// The command that tells of the forced recovery of another shard: what it held is gone.
+    /// Returns the command that announces another shard's forced recovery, in which that shard's state was lost.
     static func recoveredCommand(_ shard: ShardID) -> Command
 }
 
@@ -242,6 +246,6 @@ extension Entity {
     public static var hasPacedTimers: Bool { false }
     public var largeState: LargeState? { nil }
     public var lifetime: Lifetime? { nil }
-    /// Short enough for the eyes of whoever watches.
+    /// Short enough that a person who watches the events notices no delay.
     public static var batchDelay: TimeSpan { .milliseconds(20) }
 }

@@ -1,7 +1,7 @@
 /// A node of the cluster, by the name that its certificate carries (`tandem://<cluster>/node/<id>`).
 public struct NodeID: Sendable, Hashable, Comparable, CustomStringConvertible {
     public let name: String
-    /// Of the name's bytes: nodes are looked up and compared for every frame.
+    /// A hash of the name, because nodes are looked up and compared for every frame.
     @usableFromInline let fingerprint: UInt64
 
     public init(_ name: String) {
@@ -21,7 +21,7 @@ public struct NodeID: Sendable, Hashable, Comparable, CustomStringConvertible {
 
     @inlinable public func hash(into hasher: inout Hasher) { hasher.combine(fingerprint) }
 
-    /// As for ``ShardID``.
+    /// Skips SipHash, as ``ShardID`` does.
     @inlinable public func _rawHashValue(seed: Int) -> Int { StableHash.bucket(of: fingerprint, seed: seed) }
 }
 
@@ -34,34 +34,34 @@ public struct ShardID: Sendable, Hashable, Comparable, CustomStringConvertible {
     @inlinable public static func < (left: ShardID, right: ShardID) -> Bool { left.number < right.number }
     @inlinable public func hash(into hasher: inout Hasher) { hasher.combine(number) }
 
-    /// What `Set` and `Dictionary` ask of a key, by default SipHash over ``hash(into:)``.
+    /// The hash that `Set` and `Dictionary` use. The default is SipHash over ``hash(into:)``.
     ///
-    /// That guards against floods of chosen keys. Tables of shards and of nodes are small and need no guard.
+    /// SipHash protects against hash flooding. Tables of shards and nodes are small and need no such protection.
     @inlinable public func _rawHashValue(seed: Int) -> Int { StableHash.bucket(of: UInt64(number), seed: seed) }
 }
 
-/// What sort of entity an identity names. The numbers are part of the wire and log formats.
+/// The kind of an entity. The numbers are part of the wire and log formats.
 public enum EntityKind: UInt8, Sendable, Hashable, CaseIterable, CustomStringConvertible {
     case centre = 1
     case queue = 2
     case agent = 3
     case conversation = 4
-    /// Answers at once and logs nothing; measures the path of a call.
+    /// Replies at once and logs nothing. Used to measure the cost of a call.
     case echo = 5
-    /// A logged value with a version; no node of a contact centre keeps one.
+    /// A logged value with a version. Contact centre nodes do not host this kind.
     case register = 6
     /// The registry of the cluster, in a group of its own.
     case cluster = 7
     case customer = 8
-    /// By what customers are known: whose it is.
+    /// A customer identifier, which records the customer that it belongs to.
     case identifier = 9
-    /// Wishes to forget customers.
+    /// Requests to erase customers.
     case erasures = 10
-    /// What a customer writes on one channel: which conversation takes it.
+    /// A customer's messages on one channel. It records which conversation receives them.
     case thread = 11
-    /// Who has done what with something.
+    /// An audit trail: who did what to an object.
     case audit = 12
-    /// With what one customer's told events and backups are sealed; they live in the key store.
+    /// The keys that encrypt one customer's reported events and backups. They live in the key store.
     case keys = 13
     /// A chunk of a rules schema or decision table, or the usage of a table's version. Since format 24.
     case ruleData = 14
@@ -92,7 +92,7 @@ public enum EntityKind: UInt8, Sendable, Hashable, CaseIterable, CustomStringCon
     public var subject: EntityKind { self == .workItem ? .conversation : self }
 }
 
-/// The identity of an entity, `kind/key`; where it lives is nobody's business but the shard map's.
+/// The identity of an entity, `kind/key`. Only the shard map knows where the entity is hosted.
 public struct EntityID: Sendable, Hashable, Comparable, CustomStringConvertible {
     public let kind: EntityKind
     public let key: String
@@ -107,7 +107,7 @@ public struct EntityID: Sendable, Hashable, Comparable, CustomStringConvertible 
     /// The name of this entity in events and in the audit.
     public var subject: EntityID { EntityID(kind.subject, key) }
 
-    /// By bytes, as shards are chosen: to a `String`, "é" and "e" with a combining accent are the same.
+    /// Compares bytes, as shard selection does. `String` would treat "é" and "e" with a combining accent as equal.
     public static func == (left: EntityID, right: EntityID) -> Bool {
         guard left.kind == right.kind, left.key == right.key else { return false }
         return left.isASCII && right.isASCII || left.key.utf8.elementsEqual(right.key.utf8)

@@ -1,8 +1,8 @@
 /// A property by which a shard's index finds entities, such as "in queue billing".
 ///
-/// A term is a hash, so a query can return an entity that lacks the property; the caller checks each result. Evicted entities
-/// keep the terms that they had, so never rename a term, and do not expect a new one to find them. Query for a new term
-/// only once the version floor guarantees that all nodes index it.
+/// A term is a hash, so a query can return an entity that lacks the property; the caller checks each result. Evicted
+/// entities keep the terms that they had, so never rename a term, and do not expect a new one to find them. Query for a
+/// new term only once the version floor guarantees that all nodes index it.
 public struct IndexTerm: Sendable, Hashable, WireValue {
     /// A query that requires this term skips the evicted entities.
     public static let open = IndexTerm("open")

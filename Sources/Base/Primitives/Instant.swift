@@ -1,6 +1,7 @@
 /// A moment: microseconds since the Unix epoch, read from an injected clock.
 ///
-/// Pure code never asks for the time; it is told. Arithmetic saturates, so that no configuration can trap.
+/// Pure code never reads a clock; it receives the time as an argument. Arithmetic saturates, so that no configuration
+/// can trap.
 public struct Instant: Sendable, Hashable, Comparable {
     /// Microseconds since 1970-01-01T00:00:00Z.
     public let microseconds: Int64

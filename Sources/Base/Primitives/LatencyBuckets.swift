@@ -2,11 +2,11 @@
 /// below one, the last one all above.
 public struct LatencyBuckets: Sendable, Equatable {
     public static let count = 24
-    /// The most that one bucket may say when it comes from outside, so that sums cannot overflow.
+    /// The largest count accepted for a decoded bucket, so that sums cannot overflow.
     private static let countLimit: UInt64 = 1 << 56
 
     public private(set) var counts = [UInt64](repeating: 0, count: Self.count)
-    /// All durations together, in microseconds.
+    /// The sum of all durations, in microseconds.
     public private(set) var sum: UInt64 = 0
 
     public init() {}

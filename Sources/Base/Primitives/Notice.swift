@@ -1,10 +1,10 @@
-/// Something that happened to an entity, told to subscribers of its topic once it is committed.
+/// A published event: something that happened to an entity, sent to the subscribers of its topic after the commit.
 ///
-/// The topic is the entity. Names are the last part of the public event type: `offer.alerting` becomes
+/// The topic is the entity. The name is the last part of the public event type: `offer.alerting` becomes
 /// `com.tandem.offer.alerting.v1`.
 public struct Notice: WireValue, Equatable {
     public enum Audience: UInt8, Sendable {
-        /// Whoever may read the topic.
+        /// Any client that may read the topic.
         case topic = 0
         /// Only the agent's own session. Never retained: it may carry an offer's nonce.
         case agentSession = 1
@@ -49,10 +49,11 @@ public struct Notice: WireValue, Equatable {
 
     public subscript(name: String) -> Field? { fields.first { $0.name == name }?.value }
 
-    /// Whether somebody usually waits for it, at any node: an agent for a ring, a request for the end of a conversation.
+    /// Whether a client on some node is usually waiting for this event: an agent for an offer, or a request for the end
+    /// of a conversation.
     public var isAwaited: Bool { audience == .agentSession || name == "conversation.ended" }
 
-    /// The text of a field, or nil when it is absent or no text.
+    /// Returns the text of a field, or nil if the field is absent or has another type.
     public func text(_ name: String) -> String? {
         guard case .text(let text) = self[name] else { return nil }
         return text

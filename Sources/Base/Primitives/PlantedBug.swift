@@ -1,11 +1,11 @@
-/// Defects that tests plant to prove that the checkers bite. No configuration, command line or message reaches this:
-/// only the simulator's constructor of a node does.
+/// Defects that tests plant to prove that the checkers detect them. Only the simulator's node constructor can set one;
+/// no configuration, command line or message can.
 public enum PlantedBug: String, Sendable, CaseIterable {
     /// The agent frees a reserved slot by its own clock.
     case agentClock
     /// The agent going off queue frees its slots at once.
     case freeOff
-    /// The queue takes an accept of somebody who was not rung (the nonce is not compared).
+    /// The queue takes an accept from an agent who was not alerted, because it does not compare the nonce.
     case unseen
     /// An award takes a ticket that is already offered to another agent.
     case late
@@ -23,55 +23,55 @@ public enum PlantedBug: String, Sendable, CaseIterable {
     case doubleDelivery
     /// The agent awards the lowest of its bids.
     case lowestBid
-    /// The agent rings for whatever it is offered, also with both hands full.
+    /// The agent is alerted for every offer, even with no capacity left.
     case overCapacity
 
     // The replicated log.
 
     /// Syncs of the disk do nothing.
     case skipFsync
-    /// Votes and acknowledgements leave before what they promise is durable.
+    /// Votes and acknowledgements are sent before the state behind them is durable.
     case acknowledgeBeforeDurable
     /// A replica votes for every candidate of a term.
     case voteTwice
-    /// A leader answers reads without asking whether it still leads.
+    /// A leader serves reads without confirming that it still leads.
     case readWithoutReadIndex
-    /// A refusal leaves before the records that it was decided upon are committed.
+    /// A refusal is sent before the records that it depends on are committed.
     case refuseBeforeCommit
-    /// What a stream was taken up to is not kept with what was taken: followers do not know it.
+    /// The position in an incoming stream is not logged with the messages' effects, so followers do not learn it.
     case markNotInEntry
     /// A follower leaves out the events of some records.
     case forgetfulFollower
-    /// A snapshot of a peer is installed in the log and not in the shard.
+    /// A snapshot from a peer is installed in the log but not in the shard.
     case snapshotNotRestored
-    /// A follower keeps no answers: a request that is repeated after a failover has its effect twice.
+    /// A follower caches no replies, so a request that is repeated after a failover takes effect twice.
     case forgetRequests
 
-    /// Nobody writes what entities have put aside before the log is cut.
+    /// Archive parts are not written before the log is truncated.
     case forgetParts
     /// A feed read ignores the completed parts and continues with the events in memory.
     case feedSkipsFiles
     /// A change to an evicted entity is logged without restoring the entity first.
     case changeWithoutRestore
 
-    // Where shards are.
+    // Shard placement.
 
     /// A node leads a shard because gossip says that its leader is gone.
     case leadOnGossip
-    /// What was decided earlier may move a shard after what was decided later.
+    /// An older placement decision can move a shard after a newer one.
     case forgetDecision
-    /// The timers of entities are not set where a shard is taken over.
+    /// A new leader does not set the timers of the shard's entities.
     case loseTimersOnHandOff
-    /// A node lets go of a shard as soon as it is to move, not when it has moved.
+    /// A node deletes its replica when a move starts, instead of when the move is complete.
     case deleteTooEarly
-    /// Members of a group are changed while an earlier change is not committed.
+    /// A group's membership is changed while an earlier change is uncommitted.
     case twoChangesAtOnce
 
-    // Who is there.
+    // Membership.
 
-    /// A member that was taken for dead stays so, whatever incarnation it comes back with.
+    /// A member that was declared dead stays dead, even if it returns with a higher incarnation.
     case deadForEver
-    /// A node tells news of itself, refutations too, without raising its incarnation.
+    /// A node gossips updates about itself, including refutations, without raising its incarnation.
     case sameIncarnation
 
     // Use cases.
@@ -101,7 +101,7 @@ public enum PlantedBug: String, Sendable, CaseIterable {
         ].contains(self)
     }
 
-    /// Shows only where shards move.
+    /// Whether the bug shows only in runs that move shards.
     public var concernsPlaces: Bool {
         switch self {
         case .forgetDecision, .loseTimersOnHandOff, .deleteTooEarly, .twoChangesAtOnce: true

@@ -1,11 +1,11 @@
-/// Seals what is kept for years, so that it can be read as long as its key exists, and never again.
+/// Encrypts data that is stored for years, so that deleting the key makes it unreadable for good.
 public protocol Sealer: Sendable {
-    /// A new key, which nobody can foretell.
+    /// Returns a new, unpredictable key.
     func newKey() -> [UInt8]
     /// A new key of the smallest secure size, for keys that stay in memory by the million.
     func newShortKey() -> [UInt8]
     func seal(_ content: [UInt8], with key: [UInt8]) -> [UInt8]
-    /// Nil for what was not sealed with this key, or has changed since.
+    /// Returns nil if the data was not sealed with this key, or has been modified.
     func open(_ sealed: [UInt8], with key: [UInt8]) -> [UInt8]?
 }
 
@@ -13,7 +13,7 @@ extension Sealer {
     public func newShortKey() -> [UInt8] { newKey() }
 }
 
-/// Leaves everything as it is: for replays and simulations, in which nobody has secrets.
+/// Does not encrypt. For replays and simulations, which have no secrets.
 public struct NoSealer: Sealer {
     public init() {}
     public func newKey() -> [UInt8] { [0] }

@@ -25,6 +25,6 @@ public struct SeededRandom: RandomNumberGenerator, Sendable {
         Int64.random(in: range, using: &self)
     }
 
-    /// A generator of its own, so that one consumer's draws do not shift another's.
+    /// Returns an independent generator, so that one consumer's draws do not shift another's.
     public mutating func split() -> SeededRandom { SeededRandom(seed: next()) }
 }

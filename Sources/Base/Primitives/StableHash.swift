@@ -3,7 +3,7 @@
 /// Shard placement and derived identifiers depend on it, so its golden values are tested and never change.
 public enum StableHash {
     private static let basis: UInt64 = 0xCBF2_9CE4_8422_2325
-    /// The running hash behind `kind/`, by the number of the kind.
+    /// The running hash after the prefix `kind/`, indexed by the kind's number.
     private static let kinds: [UInt64] = (0...UInt8.max).map { number in
         EntityKind(rawValue: number).map { fold(text: "\($0.subject)/", into: basis) } ?? basis
     }

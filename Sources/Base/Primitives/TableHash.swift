@@ -1,4 +1,5 @@
-/// A fast hash of short texts, for the keys of tables in memory. Its values differ in each process and are never stored.
+/// A fast hash of short texts, for the keys of tables in memory. Its values differ in each process and are never
+/// stored.
 ///
 /// The standard SipHash costs as much as the rest of a lookup. This one folds wide products of the text and a secret of
 /// the process, so that a client still cannot compute keys that collide.

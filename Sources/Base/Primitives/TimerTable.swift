@@ -1,5 +1,5 @@
-/// Due times by key, earliest first: at most one per key. A value, so that timers are part of an entity's state; its copies share
-/// what they have in common.
+/// Due times by key, earliest first, with at most one for each key. It is a value, so timers can be part of an entity's
+/// state. Copies share storage.
 public struct TimerTable<Key: Comparable & Sendable>: Sendable, Equatable {
     @usableFromInline struct Entry: Sendable, Equatable, Comparable {
         @usableFromInline let due: Instant
@@ -47,7 +47,7 @@ public struct TimerTable<Key: Comparable & Sendable>: Sendable, Equatable {
 }
 
 extension Array where Element: Comparable {
-    /// Where `element` stands, or would stand, in this sorted array.
+    /// Returns the index at which `element` is, or would be inserted, in this sorted array.
     @inlinable public func insertionIndex(of element: Element) -> Int {
         var low = startIndex
         var high = endIndex

@@ -1,8 +1,8 @@
-/// An ordered map whose copies share what they have in common: a B+ tree that copies only the path to a change.
+/// A persistent ordered map: a B+ tree whose copies share nodes, and that copies only the path to a change.
 ///
-/// An entity's state exists twice while entries are under way, once as committed and once ahead of it. A copy of this map costs
-/// one reference, and a change of either copies some nodes of ``TreeNode/limit`` keys, however many there are in all.
-/// Lookups, changes and the place of a key take O(log n).
+/// While entries are in flight, an entity's state exists twice: as committed, and with the uncommitted changes. Copying
+/// this map costs one reference. Changing either copy then copies a few nodes of ``TreeNode/limit`` keys, whatever the
+/// map's size. Lookups, changes and finding a key's position take O(log n).
 public struct TreeMap<Key: Comparable & Sendable, Value: Sendable>: Sendable {
     @usableFromInline var root: TreeNode<Key, Value>?
 
@@ -54,7 +54,7 @@ public struct TreeMap<Key: Comparable & Sendable, Value: Sendable>: Sendable {
 
     /// Removes a key with its value, which is returned.
     @inlinable @discardableResult public mutating func remove(_ key: Key) -> Value? {
-        // A map that has a copy stays shared if the key is not there.
+        // Do not copy shared nodes if the key is absent.
         guard isKnownUniquelyReferenced(&root) || contains(key), var own = takeRoot() else { return nil }
         let old = own.remove(key)
         while own.children.count == 1 { own = own.children[0] }
@@ -62,21 +62,21 @@ public struct TreeMap<Key: Comparable & Sendable, Value: Sendable>: Sendable {
         return old
     }
 
-    /// Changes the value of a key where it stands; nothing happens when the key is not there.
+    /// Changes the value of a key in place. Does nothing if the key is absent.
     @inlinable public mutating func update(_ key: Key, _ change: (inout Value) -> Void) {
         guard contains(key), let own = takeRoot() else { return }
         own.update(key, change)
         root = own
     }
 
-    /// The root as a node of this map alone, out of the map until it is put back.
+    /// Takes the root out of the map, and copies it if it is shared. The caller must put it back.
     @inlinable mutating func takeRoot() -> TreeNode<Key, Value>? {
         guard var own = root else { return nil }
         root = nil
         return isKnownUniquelyReferenced(&own) ? own : own.copy()
     }
 
-    /// How many keys are smaller.
+    /// Returns the number of smaller keys.
     @inlinable public func place(of key: Key) -> Int { root?.place(of: key) ?? 0 }
 
     /// The element of the smallest key that is not below this one.
@@ -102,7 +102,7 @@ public struct TreeMap<Key: Comparable & Sendable, Value: Sendable>: Sendable {
 }
 
 extension TreeMap: Equatable where Value: Equatable {
-    /// The same elements; how they are spread over nodes does not matter.
+    /// Compares the elements, regardless of how they are spread over nodes.
     public static func == (left: Self, right: Self) -> Bool {
         left.root === right.root
             || left.count == right.count
@@ -114,10 +114,11 @@ extension TreeMap: Equatable where Value: Equatable {
 
 /// A node of a ``TreeMap``: a leaf with values, or an inner node with children and the least key that each may hold.
 ///
-/// Proof for `@unchecked Sendable`: a node is changed only through a `TreeMap` that has exclusive access to itself and, by
-/// `isKnownUniquelyReferenced` from the root down, to the node; all others only read it.
+/// Proof for `@unchecked Sendable`: a node is changed only through a `TreeMap` that has exclusive access to itself and,
+/// by `isKnownUniquelyReferenced` from the root down, to the node; all others only read it.
 @usableFromInline final class TreeNode<Key: Comparable & Sendable, Value: Sendable>: @unchecked Sendable {
-    /// Keys of a node; one more and it is split. Fewer where they and their values are large, since a change copies some nodes.
+    /// The maximum number of keys in a node; one more splits it. Lower for large keys and values, because a change
+    /// copies several nodes.
     @inlinable static var limit: Int {
         max(8, min(32, 1_024 / (MemoryLayout<Key>.stride + MemoryLayout<Value>.stride)))
     }
@@ -125,7 +126,8 @@ extension TreeMap: Equatable where Value: Equatable {
     /// Elements by which a full leaf grows. An array's own doubling would leave half of a large map's memory unused.
     @inlinable static var growth: Int { 4 }
 
-    // Nobody can change a node while its one map is changed: what the runtime would check at each access holds by the proof above.
+    // By the proof above, only one map at a time can change a node, so the runtime's exclusivity checks are
+    // unnecessary.
     @exclusivity(unchecked) @usableFromInline var keys: [Key]
     @exclusivity(unchecked) @usableFromInline var values: [Value]
     @exclusivity(unchecked) @usableFromInline var children: [TreeNode]
@@ -189,7 +191,7 @@ extension TreeMap: Equatable where Value: Equatable {
             return index < keys.count ? (keys[index], values[index]) : nil
         }
         let index = child(for: key)
-        // All of a child may be below the key; the next one begins above it.
+        // All keys of this child may be smaller than `key`. The next child starts above it.
         if let found = children[index].first(from: key) { return found }
         return index + 1 < children.count ? children[index + 1].first : nil
     }
@@ -216,7 +218,7 @@ extension TreeMap: Equatable where Value: Equatable {
         return nil
     }
 
-    // MARK: changes, of a node that belongs to one map
+    // MARK: Changes to a node that is not shared
 
     @inlinable func set(_ key: Key, _ value: Value) -> Value? {
         guard !isLeaf else {
@@ -270,7 +272,7 @@ extension TreeMap: Equatable where Value: Equatable {
         children[index].update(key, change)
     }
 
-    /// Half of what is over goes to a new right neighbour.
+    /// Moves the upper half into a new right sibling, and returns that sibling.
     @inlinable func split() -> TreeNode {
         let middle = keys.count / 2
         let right: TreeNode
@@ -291,7 +293,7 @@ extension TreeMap: Equatable where Value: Equatable {
         if !isKnownUniquelyReferenced(&children[index]) { children[index] = children[index].copy() }
     }
 
-    /// What is empty goes; two neighbours of which one is small become one where that fits.
+    /// Removes the child if it is empty. Merges a small child with a sibling if both fit in one node.
     @inlinable func mergeIfSmall(_ index: Int) {
         guard children.count > 1, children[index].keys.count < Self.limit / 4 || children[index].count == 0 else {
             return

@@ -1,4 +1,4 @@
-/// An ordered set whose copies share what they have in common (``TreeMap``).
+/// A persistent ordered set, whose copies share storage (``TreeMap``).
 public struct TreeSet<Element: Comparable & Sendable>: Sendable, Equatable {
     @usableFromInline struct Nothing: Sendable, Equatable {
         @inlinable init() {}

@@ -1,6 +1,6 @@
-/// How far the wall clocks of a zone are ahead of UTC, and since when: what is known of an IANA zone, as a value.
+/// The UTC offsets of an IANA time zone over time, as a value.
 public struct ZoneOffsets: Sendable, Equatable {
-    /// From `at` on, in seconds since 1970.
+    /// The offset that applies from `at` on. Both are in seconds; `at` counts from 1970.
     public struct Change: Sendable, Equatable {
         public let at: Int64
         public let offset: Int64
@@ -17,24 +17,25 @@ public struct ZoneOffsets: Sendable, Equatable {
     /// - Parameter before: the offset before the first change, in seconds.
     public init(before: Int64, _ changes: [Change] = []) { (self.before, self.changes) = (before, changes) }
 
-    /// Changes of one zone: two a year for centuries.
+    /// The maximum number of changes in a zone, enough for two a year for centuries.
     private static let limit = 1_000
 
-    /// What wall clocks show.
+    /// Returns the local time at an instant.
     public func wallClock(at instant: Instant) -> CivilTime {
         let rest = (instant.microseconds % 1_000_000 + 1_000_000) % 1_000_000
         let seconds = (instant.microseconds - rest) / 1_000_000
         return CivilTime(seconds: seconds + (changes.last { $0.at <= seconds }?.offset ?? before))
     }
 
-    /// When wall clocks show this: the first time, where they do so twice; where they leap over it, as if they had not yet
-    /// (RFC 5545, section 3.3.5).
+    /// Returns the instant of a local time. An ambiguous time means its first occurrence, and a skipped time uses the
+    /// offset before the gap (RFC 5545, section 3.3.5).
     public func instant(of time: CivilTime) -> Instant {
         var offset = before
         for change in changes {
-            // Until the change clocks go by the old offset; at it, the old one shows this.
+            // The local time of the change, by the old offset.
             guard change.at + offset <= time.seconds else { break }
-            // Leapt over, or shown twice and this is the first time: both go by the old offset.
+            // A skipped time uses the old offset. An ambiguous time has already left the loop above, with the old
+            // offset too.
             if change.at + change.offset > time.seconds { break }
             offset = change.offset
         }

@@ -1,7 +1,8 @@
-/// Turns items into records: checks them against their groups and gathers consecutive entries. Pure; nothing is written.
+/// Turns items into records: checks them against their groups and gathers consecutive entries. Pure; nothing is
+/// written.
 struct BatchPlan {
     private(set) var drafts: [RecordDraft] = []
-    /// The groups as they are once the records are written.
+    /// The groups' states after the records are written.
     private(set) var tails: [(group: UInt32, tail: GroupTail)] = []
     /// Groups with a new term or vote, ascending.
     private(set) var votes: [UInt32] = []
@@ -39,7 +40,7 @@ struct BatchPlan {
         tails.append((group, tail))
     }
 
-    /// Bytes that the records take at most.
+    /// An upper bound of the records' size.
     var bytes: Int { drafts.reduce(0) { $0 + RecordHeader.length(stored: $1.payload.count) } }
 
     var largest: Int { drafts.reduce(0) { max($0, RecordHeader.length(stored: $1.payload.count)) } }
@@ -90,7 +91,7 @@ struct GroupPlan {
         }
     }
 
-    /// Closes what is open. The last record carries the commit that the whole batch came to, if entries or the state end it.
+    /// Closes the open records. If entries or the state come last, that record carries the batch's final commit index.
     mutating func finish() {
         closeEntries()
         closeState()
@@ -101,7 +102,8 @@ struct GroupPlan {
     private mutating func take(_ state: StoredHardState) {
         let old = tail.state.hardState
         let isPromise = old.term != state.term || old.vote != state.vote || tail.state.isForgotten
-        // What a snapshot is about to replace is not what was committed.
+        // Close the entries first: a snapshot is about to replace them, and the new commit index does not apply to
+        // them.
         if state.commit > tail.terms.end.index { closeEntries() }
         tail.state.hardState = state
         tail.state.isForgotten = false
@@ -161,8 +163,8 @@ struct GroupPlan {
         isStatePending = true
     }
 
-    /// Entries carry what was known to be committed when they came. A later commit may be of what replaces them in the
-    /// same batch, and of that batch a crash may leave no more than this record.
+    /// An entries record carries the commit index known when its entries arrived. A later index may refer to entries
+    /// that replace them in the same batch, and a crash may leave only this record of the batch.
     private mutating func closeEntries() {
         guard var draft = open.take() else { return }
         EntriesPayload.setCommit(tail.state.hardState.commit, in: &draft.payload)
@@ -177,7 +179,7 @@ struct GroupPlan {
 }
 
 extension RecordDraft {
-    /// All about a group, and where its log ends.
+    /// Creates a record of a group's whole state and of the end of its log.
     init(state tail: GroupTail, group: UInt32) {
         self.init(
             type: .state, group: group, count: 0, term: tail.state.hardState.term, index: tail.terms.end.index + 1,

@@ -6,7 +6,7 @@ public enum CRC32C {
     public static let isAccelerated = tandem_crc32c_available() == 1
 
     /// The checksum of `bytes` in `range`, or of all of them.
-    /// - Parameter previous: the checksum of what stands before, to go on from; 0 to begin.
+    /// - Parameter previous: the checksum of the preceding bytes, to continue from; 0 to start.
     public static func checksum(
         _ bytes: [UInt8], in range: Range<Int>? = nil, continuing previous: UInt32 = 0
     ) -> UInt32 {

@@ -1,8 +1,8 @@
-/// The folder of one node, checked to be the right one.
+/// Creates a node's data directory, or checks that it is the right one.
 enum DataDirectory {
     /// Makes a new directory, or checks the identity of one in use. The identity is written last, so that a directory
     /// with one is complete.
-    /// - Parameter mustExist: the node is known to have had data: an empty directory is then a wiped one.
+    /// - Parameter mustExist: the node is known to have had data: an empty directory then counts as wiped.
     static func open(_ disk: any Disk, identity: NodeIdentity, mustExist: Bool) throws(LogError) {
         guard identity.cluster.utf8.count <= NodeIdentity.nameLimit, identity.node.utf8.count <= NodeIdentity.nameLimit
         else { throw .invalidSettings("the names of cluster and node have at most \(NodeIdentity.nameLimit) bytes") }
@@ -41,7 +41,7 @@ enum DataDirectory {
         return try NodeIdentity(file: bytes)
     }
 
-    /// What a directory without identity holds that a creation cut short does not explain.
+    /// Lists the files in a directory without an identity that an interrupted creation cannot explain.
     private static func contents(_ disk: any Disk) throws(LogError) -> [String] {
         try LogError.onDisk { () throws(DiskError) in
             var found: [String] = []

@@ -51,17 +51,17 @@ public protocol DiskFile: AnyObject {
     /// Writes all of `bytes`; the file grows as needed. Not durable before ``sync()``.
     func write(_ bytes: [UInt8], at offset: UInt64) throws(DiskError)
 
-    /// Makes the content durable (`fdatasync`). After a failure nothing may be assumed about any write since the last
-    /// success: the caller ends the process and never retries.
+    /// Makes the content durable (`fdatasync`). After a failure, the fate of every write since the last success is
+    /// unknown, so the caller must end the process and never retry.
     func sync() throws(DiskError)
 
     func close()
 }
 
-/// Why a disk did not do as asked.
+/// A disk operation's failure.
 public enum DiskError: Error, Sendable, Equatable, CustomStringConvertible {
     case notFound(String)
-    /// No space is left. What was asked for may have happened in part.
+    /// No space is left. The operation may have been carried out in part.
     case full(String)
     /// A sync failed: the content of the file is unknown from its last successful sync on.
     case failedSync(String, reason: String = "Input/output error")

@@ -1,7 +1,7 @@
-/// Reads whole files, around places that the disk cannot read.
+/// Reads whole files, tolerating unreadable pages.
 enum DiskReading {
     private static let piece = 1 << 20
-    /// Stands for bytes that cannot be read: not zero, which would look like bytes never written.
+    /// The filler for unreadable bytes. It is not zero, which would look like unwritten space.
     private static let unreadable: UInt8 = 0xFF
 
     /// The bytes of a file. Pages that cannot be read are filled with a pattern that no checksum accepts.

@@ -3,7 +3,7 @@ package enum EntriesPayload {
     package static let prefix = 8
     package static let framing = 5
 
-    /// A payload without entries, with room for so many bytes of them.
+    /// Returns a payload without entries, with capacity for this many bytes of them.
     package static func begin(reserving bytes: Int = 0) -> [UInt8] {
         var payload: [UInt8] = []
         payload.reserveCapacity(prefix + bytes)
@@ -15,7 +15,7 @@ package enum EntriesPayload {
         for place in 0..<prefix { payload[place] = UInt8(truncatingIfNeeded: commit >> UInt64(8 * place)) }
     }
 
-    /// The commit and the entries, or `nil` where the bytes are not exactly the `header.count` entries it promises.
+    /// Returns the commit index and the entries, or `nil` unless the bytes are exactly `header.count` entries.
     package static func decode(_ raw: [UInt8], header: RecordHeader) -> (commit: UInt64, entries: [StoredEntry])? {
         guard raw.count >= prefix, Int(header.count) <= (raw.count - prefix) / framing,
             raw.little64(at: 0) <= LogLimits.index
@@ -47,7 +47,7 @@ extension [UInt8] {
     }
 }
 
-/// The payload of a state record: all that is kept about a group beside its entries.
+/// The payload of a state record: everything that is stored about a group apart from its entries.
 struct GroupState: Sendable, Equatable {
     static let size = 58
 

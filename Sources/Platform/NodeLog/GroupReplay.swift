@@ -1,7 +1,8 @@
-/// Rebuilds one group from its records, in the order of the log, and finds out what is missing.
+/// Rebuilds one group from its records, in log order, and determines what is missing.
 ///
-/// Two logs of one group that hold an entry of the same index and term are the same up to it (log matching, Raft paper
-/// 5.3). So a record that says which term came before it proves that nothing of the group was lost in between.
+/// Two logs of a group that have an entry with the same index and term are identical up to it (log matching, Raft
+/// paper, 5.3). A record that names the term of the previous entry therefore proves that nothing of the group was lost
+/// in between.
 struct GroupReplay {
     /// Entries without a gap.
     private struct Run {
@@ -11,7 +12,7 @@ struct GroupReplay {
         var end: UInt64 { start + UInt64(entries.count) - 1 }
     }
 
-    /// How grave a loss is that may have hit the group.
+    /// The severity of a loss that may have affected the group.
     enum Suspicion: Int {
         case none, tail, middle
     }
@@ -21,21 +22,21 @@ struct GroupReplay {
     /// A record that may have held a newer state could not be read.
     private(set) var isStateUncertain = false
     private(set) var suspicion = Suspicion.none
-    /// The place of the last entry that the group is known to have had.
+    /// The position of the last entry that the group is known to have had.
     private(set) var end = StoredMark.zero
     private var runs: [Run] = []
-    /// The first index that damage of the last batch took.
+    /// The first index lost to damage in the last batch.
     private var uncertainFrom: UInt64?
 
-    /// What recovery hands on about the entries.
+    /// The recovered entries and their condition.
     struct Outcome {
         var snapshot: StoredMark?
         var entries: [StoredEntry]
         var condition: GroupCondition
     }
 
-    /// Takes a record whose header is whole. A payload that is damaged, or is not what its type says, is `nil`.
-    /// - Returns: false where the payload does not fit its header.
+    /// Applies a record with an intact header. `payload` is `nil` if it is damaged.
+    /// - Returns: false if the payload does not match its header.
     mutating func apply(_ header: RecordHeader, payload: [UInt8]?, isTail: Bool) -> Bool {
         switch header.type {
         case .entries:
@@ -65,7 +66,7 @@ struct GroupReplay {
         }
     }
 
-    /// Takes a record of entries that a snapshot covers. What they say is not needed any more, only their places and terms.
+    /// Applies an entries record that a snapshot covers. Only the indexes and terms are needed, not the payloads.
     mutating func pass(_ header: RecordHeader) {
         join(header)
         cut(from: header.index)
@@ -76,7 +77,7 @@ struct GroupReplay {
         end = StoredMark(index: header.lastIndex, term: header.term)
     }
 
-    /// Something before this point of the log cannot be read, and may have been this group's.
+    /// Notes that unreadable bytes before this point may have belonged to this group.
     mutating func suspect(_ suspicion: Suspicion) {
         isStateUncertain = true
         if suspicion.rawValue > self.suspicion.rawValue { self.suspicion = suspicion }
@@ -89,8 +90,8 @@ struct GroupReplay {
             hasState = true
             return
         }
-        // A snapshot that the entries here do not lead up to came from a peer and took their place. One from before all of them is
-        // their own: what led up to it was let go since.
+        // A snapshot that these entries do not lead up to came from a peer, and replaced them. One that precedes them
+        // all is the group's own, whose entries have since been compacted.
         let isOld = runs.first.map { content.snapshot.index < $0.start } ?? false
         if content.snapshot.index > state.snapshot.index, !isOld,
             term(at: content.snapshot.index) != content.snapshot.term
@@ -101,7 +102,7 @@ struct GroupReplay {
         state = content
         hasState = true
         isStateUncertain = false
-        // What the record says is committed may be what is lost before it, and not what stands in its place here.
+        // The record's commit index may refer to lost entries, rather than to the ones that are here at those indexes.
         state.hardState.commit = known
         join(header)
         state.hardState.commit = max(content.hardState.commit, min(known, header.index - 1))
@@ -110,13 +111,16 @@ struct GroupReplay {
         drop(through: content.floor)
     }
 
-    /// Checks that the log goes on at `header.index` as it was left; forgets what is proven to have been replaced.
+    /// Checks that the log continues at `header.index` from where it ended, and drops entries that may have been
+    /// replaced.
     private mutating func join(_ header: RecordHeader) {
         let before = header.index - 1
         suspicion = .none
-        // Behind a gap the last entry that is known stands for its place: the leader of a term never replaces its own.
+        // After a gap, compare with the last known entry's term, because a leader never replaces the entries of its own
+        // term.
         if term(at: before) ?? end.term == header.previousTerm { return }
-        // Something is lost in between. Entries up to the commit are never replaced; the rest may have been there.
+        // Records are lost in between. Committed entries are never replaced, but the lost records may have replaced the
+        // rest.
         cut(from: max(state.hardState.commit, state.snapshot.index) + 1)
     }
 
@@ -161,8 +165,8 @@ struct GroupReplay {
         }
     }
 
-    /// Chooses the newest whole snapshot and the entries that follow it without a gap.
-    /// - Parameter snapshots: the marks of the snapshot files that were read and found whole.
+    /// Chooses the newest intact snapshot and the entries that follow it without a gap.
+    /// - Parameter snapshots: the marks of the snapshot files that were verified.
     func finish(snapshots: [StoredMark]) -> Outcome {
         let base = snapshots.max { $0.index < $1.index } ?? .zero
         var entries: [StoredEntry] = []
@@ -177,7 +181,7 @@ struct GroupReplay {
             }
         }
         let good = base.index + UInt64(entries.count)
-        // A snapshot holds only what was committed: entries that contradict it were never that, and are no loss.
+        // A snapshot has only committed state, so entries that conflict with it were never committed and are no loss.
         let known = max(isContradicted ? base.index : end.index, state.snapshot.index)
         var condition = state.condition
         if good < known {
@@ -188,7 +192,8 @@ struct GroupReplay {
         case .none: break
         case .tail: condition = condition.joined(with: .tailUncertain(from: nil))
         case .middle:
-            // Entries above the commit may have been replaced in what is lost; they are handed out, but not vouched for.
+            // The lost records may have replaced entries above the commit index. They are returned, but marked as
+            // unreliable.
             let sure = min(good, max(state.hardState.commit, base.index))
             condition = condition.joined(with: .repairing(from: sure + 1))
         }

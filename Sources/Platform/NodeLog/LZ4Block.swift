@@ -2,8 +2,8 @@ import CLZ4
 
 /// LZ4 blocks through the system's library.
 package enum LZ4Block {
-    /// The block of `bytes`, or `nil` where it does not pay: below ``LogLimits/compressFrom`` bytes, or not at least a
-    /// tenth smaller.
+    /// Compresses `bytes`. Returns `nil` if that is not worthwhile: below ``LogLimits/compressFrom`` bytes, or not at
+    /// least a tenth smaller.
     package static func compress(_ bytes: [UInt8]) -> [UInt8]? {
         guard bytes.count >= LogLimits.compressFrom, bytes.count <= Int(LZ4_MAX_INPUT_SIZE) else { return nil }
         let limit = bytes.count - (bytes.count + 9) / 10
@@ -20,7 +20,8 @@ package enum LZ4Block {
         return length > 0 ? packed : nil
     }
 
-    /// The `rawLength` bytes of a block, or `nil` where it is none, or of another length. Any bytes are safe.
+    /// Decompresses a block of `rawLength` bytes. Returns `nil` if it is invalid or has another length. Any input is
+    /// safe.
     package static func decompress(_ bytes: [UInt8], in range: Range<Int>, rawLength: Int) -> [UInt8]? {
         guard rawLength > 0, rawLength <= Int(LZ4_MAX_INPUT_SIZE), range.lowerBound >= 0,
             range.upperBound <= bytes.count, !range.isEmpty

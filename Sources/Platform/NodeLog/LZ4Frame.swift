@@ -2,7 +2,7 @@ import CLZ4
 
 /// Writes one LZ4 frame piece by piece, with a checksum over the content.
 final class LZ4Frame {
-    /// The library refused; its own word for why.
+    /// An error from the library, with its own message.
     struct Failure: Error, CustomStringConvertible {
         let description: String
     }

@@ -25,7 +25,7 @@ extension [UInt8] {
         withUnsafeBytes { raw in raw[range].allSatisfy { $0 == 0 } }
     }
 
-    /// The place behind the last byte that is not zero, not below `start`.
+    /// Returns the offset after the last nonzero byte, and at least `start`.
     func endOfContent(from start: Int) -> Int {
         withUnsafeBytes { raw in
             var end = raw.count

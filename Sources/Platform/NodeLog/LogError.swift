@@ -1,6 +1,7 @@
-/// Why the log refused, or cannot go on.
+/// Why the log refused an operation, or cannot continue.
 ///
-/// ``isFatal`` ones leave the state of the disk unknown: end the process. The others changed nothing.
+/// After an error with ``isFatal``, the state of the disk is unknown and the process must end. The other errors change
+/// nothing.
 public enum LogError: Error, Sendable, Equatable, CustomStringConvertible {
     /// The disk failed. Fatal; recovery at the next start finds out what is there.
     case disk(DiskError)
@@ -10,13 +11,13 @@ public enum LogError: Error, Sendable, Equatable, CustomStringConvertible {
     case reserve
     /// One entry, or one batch, exceeds its limit. Nothing was written.
     case tooLarge(bytes: Int, limit: Int)
-    /// Entries or a truncation do not join the log of their group. Nothing was written; a defect of the caller.
+    /// Entries or a truncation do not continue their group's log. Nothing was written; the caller has a defect.
     case misplaced(group: UInt32, index: UInt64, end: UInt64)
     /// The data directory belongs to another node, cluster or generation. Nothing was changed.
     case foreign(found: String, expected: String)
     /// The directory holds a log without an identity, or an identity without its log. Nothing was changed.
     case wiped(String)
-    /// A file that cannot be done without is damaged. Nothing was changed.
+    /// An essential file is damaged. Nothing was changed.
     case damaged(String)
     /// Written by a newer version. Nothing was changed; run that version.
     case unsupportedVersion(file: String, version: UInt32)
@@ -25,7 +26,7 @@ public enum LogError: Error, Sendable, Equatable, CustomStringConvertible {
     /// Settings that contradict each other.
     case invalidSettings(String)
 
-    /// True where the process has to end, since nobody knows what the disk holds.
+    /// Whether the process must end, because the disk's content is unknown.
     public var isFatal: Bool {
         switch self {
         case .disk, .broken: true
@@ -61,7 +62,7 @@ public enum LogError: Error, Sendable, Equatable, CustomStringConvertible {
 extension LogError {
     private static let remedy = "run the build that wrote it, or let the node join anew with an empty directory"
 
-    /// Runs disk calls and names their failures as the log's.
+    /// Runs disk calls, and wraps their errors as log errors.
     static func onDisk<Result>(_ body: () throws(DiskError) -> Result) throws(LogError) -> Result {
         do { return try body() } catch { throw .disk(error) }
     }

@@ -1,5 +1,5 @@
-/// Reads the log of a directory for people and tools: describes, checks and exports it. It changes nothing and takes no
-/// lock; of a node that runs it sees a moment.
+/// Describes, verifies and exports a directory's log, for people and tools. It changes nothing and takes no lock, so on
+/// a running node it sees only a momentary state.
 public struct LogInspector {
     private let disk: any Disk
     public let identity: NodeIdentity
@@ -13,7 +13,7 @@ public struct LogInspector {
         self.identity = identity
     }
 
-    /// One record, or a stretch that holds none.
+    /// One record, or a range of bytes without a readable record.
     public struct Described: Sendable, Equatable, CustomStringConvertible {
         public let position: LogPosition
         public let length: Int
@@ -48,7 +48,7 @@ public struct LogInspector {
         }
     }
 
-    /// Calls `body` with each record in the order of the log. What a later record replaced is still there.
+    /// Calls `body` with each record in log order, including those that later records have superseded.
     public func describe(_ body: (Described) throws -> Void) throws {
         for number in try segments() {
             let scan = try LogRecovery.scan(disk, number, owner: identity.checksum, .none)

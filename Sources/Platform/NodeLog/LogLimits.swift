@@ -1,22 +1,23 @@
 /// Every fixed limit of the log's files.
 public enum LogLimits {
-    /// A record gathers consecutive entries of a group up to so many raw bytes.
+    /// A record collects consecutive entries of a group up to this many raw bytes.
     public static let recordBytes = 64 << 10
-    /// A single entry may be so long; its record is then longer than ``recordBytes``.
+    /// The maximum size of one entry. Its record then exceeds ``recordBytes``.
     public static let entryBytes = 3 << 20
-    /// No record claims more raw bytes; decoders refuse before they allocate.
+    /// The maximum raw size of a record. Decoders check it before they allocate.
     public static let rawBytes = entryBytes + 1_024
     /// Entries in one record.
     public static let entriesPerRecord = 4_096
-    /// No file names a higher index: what follows it can still be counted.
+    /// The highest valid index, low enough that adding a record's entries cannot overflow.
     static let index = UInt64.max - UInt64(entriesPerRecord)
     /// Groups of one node; the votes file has a block for each.
     public static let groups = 4_096
     /// Shorter payloads are stored as they are.
     public static let compressFrom = 512
-    /// The page that a file header or a vote slot has to itself, so that a torn write of one leaves the others whole.
+    /// The page size. Each file header and vote slot has its own page, so that a torn write of one cannot damage
+    /// another.
     public static let page = 4_096
-    /// The unit that a disk writes whole or not at all.
+    /// The unit that a disk writes atomically.
     public static let sector = 512
     /// One block of a snapshot, raw.
     public static let snapshotBlockBytes = 256 << 10
@@ -30,19 +31,19 @@ public enum LogLimits {
     public static let prepareBytes = 1 << 20
 }
 
-/// What an operator or a test can choose about a log.
+/// The configurable settings of a log.
 public struct LogSettings: Sendable, Equatable {
     /// Length of a segment file in bytes.
     public var segmentBytes: Int
     /// Whether payloads are compressed where it pays.
     public var compresses: Bool
-    /// Bytes of the last segment that only terms, votes and marks may use once no further segment can be had.
+    /// The bytes of the last segment that are reserved for terms, votes and marks once no new segment can be allocated.
     public var voteReserveBytes: Int
     /// The log reports ``LogSpace/reserve`` while the disk has less free.
     public var reserveFreeBytes: UInt64
     /// Emptied segments kept for reuse; more are removed.
     public var spareSegments: Int
-    /// A planted defect; the simulator's business alone.
+    /// A planted fault. Only the simulator sets it.
     public var fault: LogFault
 
     public init(
@@ -72,13 +73,13 @@ public struct LogSettings: Sendable, Equatable {
     package var entryLimit: Int { min(LogLimits.entryBytes, segmentBytes / 4) }
 }
 
-/// Defects that the simulator plants to prove that its checks bite. No configuration or message reaches this.
+/// Defects that the simulator plants to prove that its checks detect them. No configuration or message can set one.
 public enum LogFault: Sendable, Equatable, CaseIterable {
     case none
     /// Syncs do nothing.
     case skipFsync
-    /// Completions run before the sync; heeded by whoever drives the log.
+    /// Completions run before the sync. The log's driver implements this fault.
     case acknowledgeBeforeDurable
-    /// Recycled segments are not zeroed, and records of their former life are believed.
+    /// Recycled segments are not zeroed, and records from their earlier use are accepted.
     case acceptStaleEpoch
 }

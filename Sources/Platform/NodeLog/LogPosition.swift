@@ -1,4 +1,4 @@
-/// A place in the log: a segment and a byte in it. Later places are greater.
+/// A position in the log: a segment and a byte offset in it. Later positions are greater.
 public struct LogPosition: Sendable, Hashable, Comparable, CustomStringConvertible {
     /// The number of the segment, its epoch: each use of a file has its own.
     public let segment: UInt32

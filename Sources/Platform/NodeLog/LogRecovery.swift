@@ -1,26 +1,26 @@
-/// Reads a data directory and says what is in it. Reads only; ``WriteAheadLog`` mends and goes on.
+/// Reads a data directory and reports its content. It only reads; ``WriteAheadLog`` makes the repairs and continues.
 package struct LogRecovery {
     package let recovered: RecoveredLog
     /// Segments with records, ascending.
     let segments: [SegmentUse]
-    /// Segments made ready that hold no record yet, ascending; all behind the ones with records.
+    /// Prepared segments without a record, in ascending order. All follow the segments with records.
     package let prepared: [UInt32]
     let end: LogWalk.LogEnd?
     package let chain: UInt32?
     package let durable: LogPosition
     let votes: VoteFile.Contents
     package let stateSegments: [UInt32: UInt32]
-    /// The floors and conditions that the writer goes on with.
+    /// The floors and conditions with which the writer continues.
     let states: [UInt32: GroupState]
 
-    /// - Parameter snapshots: for each group the marks of its snapshot files that are whole.
+    /// - Parameter snapshots: for each group the marks of its snapshot files that are intact.
     package static func read(
         _ disk: any Disk, identity: NodeIdentity, fault: LogFault, snapshots: [UInt32: [StoredMark]]
     ) throws(LogError) -> LogRecovery {
         let votes = try readVotes(disk, identity)
         let names = try LogError.onDisk { () throws(DiskError) in try disk.list(LogPath.log) }
         let numbers = names.compactMap(LogPath.segmentNumber).sorted()
-        // As long as the first segment is there, nothing was let go: the first record is the first that there ever was.
+        // While the first segment exists, nothing has been compacted, so the first record is the first ever written.
         var walk = LogWalk(mark: votes.mark, isFromBeginning: numbers.first == 1, snapshots: snapshots)
         var empties: [UInt32] = []
         var waiting: SegmentScan?
@@ -54,7 +54,7 @@ package struct LogRecovery {
             let outcome = replay.finish(snapshots: snapshots[number] ?? [])
             let last = outcome.entries.last?.index ?? outcome.snapshot?.index ?? 0
             var hardState = Self.newest(replay.state.hardState, copy?.newest)
-            // What a snapshot covers was committed, whatever the records said that led up to it.
+            // Everything that a snapshot covers is committed, whatever commit index the earlier records carry.
             hardState.commit = min(max(hardState.commit, outcome.snapshot?.index ?? 0), last)
             var condition = outcome.condition
             if !isLogSure, copy?.isWhole != true {
@@ -91,7 +91,8 @@ package struct LogRecovery {
         return copy.map { $0.isWhole && $0.newest.isForgotten } ?? false
     }
 
-    /// The later of the two promises; either may be one that nobody was told of, which is harmless.
+    /// Returns the later of the two copies of the term and vote. Either may never have been sent to a peer, which is
+    /// harmless.
     private static func newest(_ log: StoredHardState, _ slot: VoteSlot?) -> StoredHardState {
         guard let slot, !slot.isForgotten, slot.term > log.term || (slot.term == log.term && log.vote == nil) else {
             return log

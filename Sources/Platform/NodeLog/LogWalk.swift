@@ -1,46 +1,47 @@
-/// Goes through the segments of a log in their order, judges what is missing, and replays the groups.
+/// Walks the segments of a log in order, classifies what is missing, and replays the groups.
 ///
-/// A record that cannot be read is one of four things. *Void*: the next segment goes on from the record before it, so an
-/// earlier recovery cut it off. *Damaged*: it stands below a place that was durable when a later batch was written. *Torn*:
-/// it belongs to the last batch, and part of it was never written; no sync returned, so nobody was told of it. Or the last
-/// batch is there but changed: *uncertain*.
+/// An unreadable record is one of four kinds:
+/// - *Void*: the next segment continues from the record before it, so an earlier recovery truncated it.
+/// - *Damaged*: it precedes a position that was durable when a later batch was written.
+/// - *Torn*: it is in the last batch, and part of it was never written. No sync returned, so it was never acknowledged.
+/// - *Uncertain*: it is in the last batch, and was written but has changed.
 struct LogWalk {
     private(set) var replays: [UInt32: GroupReplay] = [:]
     private(set) var report = RecoveryReport()
     private(set) var segments: [SegmentUse] = []
     private(set) var stateSegments: [UInt32: UInt32] = [:]
     private(set) var hasUnreadable = false
-    /// The checksum that the next record links to; `nil` before the first one and behind unreadable bytes.
+    /// The checksum that the next record links to; `nil` before the first one and after unreadable bytes.
     private(set) var chain: UInt32?
     /// Where the last segment with records ends, and whether new records may follow there.
     private(set) var end: LogEnd?
-    /// The highest place known to have been durable.
+    /// The highest position known to have been durable.
     private(set) var durable: LogPosition
     private var lastRecord = LogPosition(raw: 0)
 
     struct LogEnd {
         var position: LogPosition
-        /// Bytes up to here are a torn batch and have to be zeroed first.
+        /// The bytes up to here are a torn batch, and must be zeroed first.
         var contentEnd: Int
         var isDamaged: Bool
     }
 
     private let isFromBeginning: Bool
-    /// For each group the last index that a snapshot covers: up to there only the places and terms of its entries matter.
+    /// For each group, the last index that a snapshot covers. Up to there, only the entries' indexes and terms matter.
     private let covered: [UInt32: UInt64]
 
     /// - Parameters:
     ///   - mark: the durable mark of the votes file.
-    ///   - isFromBeginning: no segment was ever let go.
-    ///   - snapshots: for each group the marks of its snapshot files that are whole.
+    ///   - isFromBeginning: whether no segment has ever been freed.
+    ///   - snapshots: for each group the marks of its snapshot files that are intact.
     init(mark: LogPosition, isFromBeginning: Bool, snapshots: [UInt32: [StoredMark]]) {
         (durable, self.isFromBeginning) = (mark, isFromBeginning)
         covered = snapshots.compactMapValues { $0.map(\.index).max() }
     }
 
-    /// Takes the next segment. `next` is the one after it that has records.
+    /// Processes a segment. `next` is the following one that has records.
     mutating func take(_ scan: SegmentScan, next: SegmentScan?) {
-        // The first record that there ever was links to nothing; its segment need not be the first one.
+        // The first record ever written has no predecessor. It need not be in the first segment.
         if report.segments == 0, isFromBeginning { chain = 0 }
         report.segments += 1
         var use = SegmentUse(number: scan.number)
@@ -100,7 +101,7 @@ struct LogWalk {
         stop(scan, at: reached, use)
     }
 
-    /// True where the next segment goes on from the record that was read last.
+    /// Whether the next segment continues from the record that was read last.
     private func isLinked(_ next: SegmentScan?) -> Bool {
         guard let chain, case .record(let header, _)? = next?.pieces.first else { return false }
         return header.previousChecksum == chain
@@ -145,7 +146,7 @@ struct LogWalk {
         lastRecord = start
     }
 
-    /// Says at the end of the log what the votes file knows to be missing.
+    /// Reports damage if the log ends before the durable mark in the votes file.
     mutating func finish() {
         guard durable > (end?.position ?? LogPosition(raw: 0)) else { return }
         report.add(.damaged, at: end?.position, "the log was durable up to \(durable) and ends before that")
@@ -154,7 +155,7 @@ struct LogWalk {
         end?.isDamaged = true
     }
 
-    /// A group that the votes file knows and the log does not: its records are lost.
+    /// Adds a group that is in the votes file but not in the log, whose records are therefore lost.
     mutating func addLost(_ group: UInt32) {
         var replay = GroupReplay()
         replay.suspect(.middle)

@@ -1,8 +1,9 @@
-/// Whose a data directory is.
+/// The identity of the node that owns a data directory.
 public struct NodeIdentity: Sendable, Equatable, CustomStringConvertible {
     public let cluster: String
     public let node: String
-    /// Given to the directory when it is made: another one in its place has another, and its replicas are others.
+    /// Assigned when the directory is created. A replacement directory has a different one, and so has different
+    /// replicas.
     public let generation: UInt64
     /// The newest format that entries and snapshots may have. The log itself decodes neither.
     public let forms: UInt32
@@ -16,7 +17,7 @@ public struct NodeIdentity: Sendable, Equatable, CustomStringConvertible {
 
     public var description: String { "node \(node) of cluster \(cluster), generation \(generation)" }
 
-    /// Whose directory this is; nil where there is none yet.
+    /// Returns the directory's stored identity, or nil if it has none yet.
     public static func kept(on disk: any Disk) throws(LogError) -> NodeIdentity? { try DataDirectory.read(disk) }
 
     static let magic: UInt32 = 0x4449_4454  // "TDID"

@@ -1,4 +1,4 @@
-/// A record before it has a place: its payload raw, and what its header says of the group.
+/// A record before it has a position: its raw payload and the group fields of its header.
 struct RecordDraft: Sendable, Equatable {
     var type: RecordType
     var group: UInt32
@@ -8,7 +8,7 @@ struct RecordDraft: Sendable, Equatable {
     var previousTerm: UInt64
     var payload: [UInt8]
 
-    /// A payload as it will stand in the file.
+    /// A payload as it will be stored in the file.
     struct Sealed {
         var stored: [UInt8]
         var rawLength: Int
@@ -16,7 +16,7 @@ struct RecordDraft: Sendable, Equatable {
         var recordLength: Int { RecordHeader.length(stored: stored.count) }
     }
 
-    /// Compresses where it pays.
+    /// Compresses the payload if that is worthwhile.
     func sealed(compresses: Bool) -> Sealed {
         if compresses, let packed = LZ4Block.compress(payload) {
             return Sealed(stored: packed, rawLength: payload.count, isCompressed: true)
@@ -50,7 +50,7 @@ struct RecordDraft: Sendable, Equatable {
 
 /// The sectors that a record touches.
 enum Sectors {
-    /// How many parts of sectors between two places of `bytes` hold nothing but zeros.
+    /// Counts the sectors, or parts of sectors, between two offsets of `bytes` that are all zero.
     /// - Parameter base: the byte of the file at which `bytes` begins.
     static func zeroCount(in bytes: [UInt8], from begin: Int, to end: Int, base: Int) -> Int {
         var count = 0

@@ -2,21 +2,21 @@
 package enum RecordType: UInt8, Sendable {
     /// Consecutive entries of one group and one term.
     case entries = 1
-    /// All that is kept about a group beside its entries.
+    /// Everything that is stored about a group apart from its entries.
     case state = 2
     /// The entries from the index on are gone.
     case truncate = 3
 }
 
-/// The fixed part in front of each record (docs/log-format.md, "Record").
+/// The fixed header of each record (docs/log-format.md, "Record").
 ///
-/// It names its own place, so that bytes of a recycled segment or of a misdirected write are no record, and the checksum
-/// of the record before, so that records form a chain. Its checksum is apart from the payload's: a torn payload still
-/// tells whose it was.
+/// It contains its own position, so that bytes from a recycled segment or a misdirected write are not mistaken for a
+/// record. It also contains the previous record's checksum, so that records form a chain. Its own checksum is separate
+/// from the payload's, so a record with a torn payload still identifies its group.
 package struct RecordHeader: Sendable, Equatable {
     package static let size = 80
     package static let magic: UInt32 = 0x4C57_4454  // "TDWL"
-    /// Closes each record; no byte of it is zero, so a record cut off anywhere before its end is seen to be.
+    /// Ends each record. None of its bytes is zero, so a record that is cut off at any point is detected.
     package static let trailer: UInt32 = 0x2E44_4E45  // "END."
     package static let version: UInt8 = 1
     package static let compressed: UInt16 = 1
@@ -29,20 +29,20 @@ package struct RecordHeader: Sendable, Equatable {
     /// Entries in the payload.
     package var count: UInt32
     package var term: UInt64
-    /// Of the first entry; of a state or truncation, of the first entry that the group has not.
+    /// The index of the first entry. In a state or truncation record, the first index that the group does not have.
     package var index: UInt64
-    /// The term of the entry before `index`: with it the reader proves that the group's log goes on without a gap.
+    /// The term of the entry before `index`, with which the reader proves that the group's log has no gap.
     package var previousTerm: UInt64
-    /// Where the header stands.
+    /// The position of this header.
     package var position: LogPosition
-    /// Everything before this place was on stable storage when the record was written.
+    /// Everything before this position was on stable storage when the record was written.
     package var durable: LogPosition
     /// The checksum of the header before, in this segment or the last.
     package var previousChecksum: UInt32
     package var payloadChecksum: UInt32
-    /// Sectors of the record that are all zero by its content; more than these are missing from the disk.
+    /// The number of the record's sectors that are all zero by content. Any further zero sector was never written.
     package var zeroSectors: UInt32
-    /// Of the header itself: the link of the chain.
+    /// The checksum of the header itself, which the next record links to.
     package var checksum: UInt32
 
     /// The whole length on disk: header, payload, trailer, and zeros up to a multiple of eight.
@@ -50,7 +50,7 @@ package struct RecordHeader: Sendable, Equatable {
 
     package static func length(stored: Int) -> Int { (size + stored + 4 + 7) & ~7 }
 
-    /// Where the trailer ends, seen from the beginning of the record.
+    /// The end of the trailer, relative to the start of the record.
     package var trailerEnd: Int { Self.size + Int(storedLength) + 4 }
 
     package var lastIndex: UInt64 { type == .entries ? index &+ UInt64(count) &- 1 : index &- 1 }
@@ -102,7 +102,8 @@ package struct RecordHeader: Sendable, Equatable {
         checksum = 0
     }
 
-    /// Reads the header at `offset` of a segment, if one is there: with the right checksum and its own place in it.
+    /// Reads the header at `offset` of a segment, if one is there: it must have the right checksum and its own
+    /// position.
     /// - Parameter anyEpoch: the planted fault ``LogFault/acceptStaleEpoch``; false otherwise.
     package init?(in bytes: [UInt8], at offset: Int, segment: UInt32, anyEpoch: Bool = false) {
         guard offset >= 0, offset <= bytes.count - Self.size, bytes.little32(at: offset) == Self.magic,

@@ -1,10 +1,10 @@
-/// What recovery saw, for the operator.
+/// The findings of recovery, for the operator.
 public struct RecoveryReport: Sendable, Equatable, CustomStringConvertible {
     /// Findings beyond these are counted only.
     public static let findingLimit = 1_000
 
     public enum Kind: Sendable, Equatable {
-        /// A write that a crash cut off and nobody was told of: removed.
+        /// An unacknowledged write that a crash cut off. It is removed.
         case torn
         /// Damage that may have taken acknowledged records of the last batch.
         case uncertain
@@ -53,9 +53,9 @@ public struct RecoveryReport: Sendable, Equatable, CustomStringConvertible {
 public struct RecoveredGroup: Sendable, Equatable {
     public let group: UInt32
     public let hardState: StoredHardState
-    /// The newest snapshot whose file is whole.
+    /// The newest snapshot whose file is intact.
     public let snapshot: StoredMark?
-    /// The entries behind the snapshot, up to the first one that is missing.
+    /// The entries after the snapshot, up to the first one that is missing.
     public let entries: [StoredEntry]
     public let condition: GroupCondition
 
@@ -71,16 +71,16 @@ public struct RecoveredGroup: Sendable, Equatable {
     }
 }
 
-/// What recovery hands to the node.
+/// The result of recovery.
 public struct RecoveredLog: Sendable, Equatable {
     /// Ascending by number.
     public let groups: [RecoveredGroup]
-    /// A group may have been here of which nothing can be read: one that the node should have and that is missing
-    /// from ``groups`` joins anew, as with ``GroupCondition/mustRejoin``.
+    /// Whether a group may have existed here of which nothing is readable. A group that the node should have, and that
+    /// is missing from ``groups``, then rejoins as with ``GroupCondition/mustRejoin``.
     public let mayHideGroups: Bool
     public let report: RecoveryReport
 
-    /// What a node finds in a test, without a report. No groups: it has never run.
+    /// Creates a result without a report, for tests. No groups means that the node has never run.
     package static func of(_ groups: [RecoveredGroup], mayHideGroups: Bool = false) -> RecoveredLog {
         RecoveredLog(groups: groups, mayHideGroups: mayHideGroups, report: RecoveryReport())
     }

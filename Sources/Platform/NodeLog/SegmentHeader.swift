@@ -5,7 +5,7 @@ package struct SegmentHeader: Sendable, Equatable {
     package static let size = 20
 
     package let number: UInt32
-    /// The checksum of the identity file: whose log it is.
+    /// The checksum of the identity file, which identifies the log's owner.
     package let owner: UInt32
 
     package var bytes: [UInt8] {
@@ -23,7 +23,7 @@ package struct SegmentHeader: Sendable, Equatable {
         self.owner = owner
     }
 
-    /// `nil` where it is damaged; the records behind it tell their segment themselves.
+    /// Returns `nil` if the header is damaged. Each record names its segment too.
     package init?(_ bytes: [UInt8]) throws(LogError) {
         guard bytes.count >= Self.size, bytes.little32(at: 0) == Self.magic,
             bytes.little32(at: 16) == CRC32C.checksum(bytes, in: 0..<16)

@@ -1,9 +1,9 @@
-/// What one segment file holds, record by record, without a judgement about what is missing.
+/// The content of one segment file, record by record. It does not classify what is missing.
 package struct SegmentScan {
     package enum Piece {
-        /// A whole header. `isWhole` is false where the payload's stored bytes are not those that were written.
+        /// An intact header. `isWhole` is false if the stored payload is corrupt.
         case record(RecordHeader, isWhole: Bool)
-        /// No header can be read from `start` up to `end`, where the next whole one stands or the writing ends.
+        /// No header can be read from `start` up to `end`, which is the next intact header or the end of the content.
         case unreadable(start: Int, end: Int)
 
         package var start: Int {
@@ -27,7 +27,7 @@ package struct SegmentScan {
     /// The segment belongs to the log of another node.
     package let isForeign: Bool
     package private(set) var pieces: [Piece] = []
-    /// Behind it there is nothing but zeros.
+    /// All bytes from this offset on are zero.
     package let contentEnd: Int
 
     package init(_ bytes: [UInt8], number: UInt32, owner: UInt32, fault: LogFault) throws(LogError) {
@@ -52,9 +52,10 @@ package struct SegmentScan {
         }
     }
 
-    /// The raw payload of a record whose stored bytes are whole; `nil` where they are not what the header says.
+    /// Returns the raw payload of a record whose stored bytes are intact, or `nil` if they do not match the header.
     ///
-    /// Made anew by each call: most records of an old segment are covered by snapshots, and nobody needs theirs.
+    /// It is decoded on each call, because snapshots cover most records of an old segment and their payloads are not
+    /// needed.
     package func payload(of header: RecordHeader) -> [UInt8]? {
         let range = Self.stored(header, at: Int(header.position.offset))
         guard range.upperBound <= bytes.count else { return nil }
@@ -73,7 +74,7 @@ package struct SegmentScan {
         return range.upperBound <= bytes.count && CRC32C.checksum(bytes, in: range) == header.payloadChecksum
     }
 
-    /// The next place with a whole header; records begin at multiples of eight.
+    /// Returns the offset of the next intact header. Records start at multiples of eight.
     private static func nextRecord(in bytes: [UInt8], from start: Int, to end: Int, segment: UInt32) -> Int? {
         var place = start
         while place < end {
@@ -87,11 +88,11 @@ package struct SegmentScan {
         return nil
     }
 
-    /// True where the damage of a piece looks as if the disk never wrote part of it: a crash, not a fault.
+    /// Whether a piece's damage looks like an incomplete write, caused by a crash rather than a disk fault.
     ///
-    /// The ground under new records is zero. A write that was cut off leaves zeros from some byte on up to the end of
-    /// the segment; one of which sectors were lost leaves whole sectors of zeros. The trailer of a record is never zero.
-    /// A changed bit makes neither.
+    /// New records are written over zeros. A write that was cut off leaves zeros from some byte to the end of the
+    /// segment, and one that lost sectors leaves whole sectors of zeros. A record's trailer is never zero. A flipped
+    /// bit produces neither pattern.
     func isTorn(_ piece: Piece) -> Bool {
         switch piece {
         case .record(let header, _):

@@ -1,9 +1,9 @@
-/// What a segment still holds that somebody may need.
+/// The content of a segment that may still be needed.
 package struct SegmentUse: Sendable, Equatable {
     package let number: UInt32
     /// The highest entry of each group in it.
     var highest: [UInt32: UInt64] = [:]
-    /// It is renamed instead of used again.
+    /// A damaged segment is renamed instead of reused.
     var isDamaged = false
 
     init(number: UInt32) { self.number = number }

@@ -1,15 +1,15 @@
-/// Why a snapshot cannot be had. The log is not touched by any of these.
+/// Why a snapshot operation failed. None of these errors affects the log.
 public enum SnapshotError: Error, Sendable, Equatable, CustomStringConvertible {
     /// The disk failed; a failed sync ends the process.
     case disk(DiskError)
-    /// The file is not what was written. Keep it, and fetch the snapshot from a peer.
+    /// The file is corrupt. Retain it, and fetch the snapshot from a peer.
     case damaged(String)
     /// More than the named limit.
     case tooLarge(UInt64)
-    /// A piece does not follow the last one; ask the receiver where to go on.
+    /// A piece does not follow the previous one. The next must start at this offset.
     case misplaced(expected: UInt64)
     case notFound(group: UInt32, index: UInt64)
-    /// What belongs to it of the archive is not there.
+    /// An archive part that belongs to the snapshot is unavailable.
     case archive(ArchiveError)
 
     public var description: String {

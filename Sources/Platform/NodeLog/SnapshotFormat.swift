@@ -73,7 +73,7 @@ enum SnapshotBlock {
     }
 }
 
-/// The end of a snapshot: how much there was, and a hash over all of it.
+/// The footer of a snapshot: its totals, and a hash of all content.
 struct SnapshotFooter: Sendable, Equatable {
     static let size = 32
     static let marker: UInt32 = 0xFFFF_FFFF

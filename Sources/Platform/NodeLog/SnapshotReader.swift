@@ -1,4 +1,4 @@
-/// Reads one snapshot block by block, and believes nothing that its checksums do not confirm.
+/// Reads one snapshot block by block, and verifies every checksum.
 public final class SnapshotReader {
     public let group: UInt32
     public let mark: StoredMark
@@ -62,14 +62,14 @@ public final class SnapshotReader {
 
     public func close() { file.close() }
 
-    /// Where the last whole block ends: a transfer that was cut off goes on there.
+    /// The end of the last intact block, where an interrupted transfer resumes.
     var wholeEnd: UInt64 { place }
 
     private static func read(
         _ file: any DiskFile, at offset: UInt64, count: Int, _ path: String
     ) throws(SnapshotError) -> [UInt8] {
         let bytes: [UInt8]
-        // A place that cannot be read is damage like any other.
+        // Treat a read error as damage.
         do { bytes = try file.read(at: offset, count: count) } catch { throw .damaged("\(path): \(error)") }
         guard bytes.count == count else { throw .damaged("\(path): cut off at byte \(offset)") }
         return bytes

@@ -1,4 +1,4 @@
-/// Takes the file of a snapshot from a peer in pieces, and goes on after an interruption at the last whole block.
+/// Receives a snapshot file from a peer in pieces. After an interruption, it resumes after the last intact block.
 public final class SnapshotReceiver {
     /// Where the next piece has to begin.
     public private(set) var offset: UInt64
@@ -9,7 +9,7 @@ public final class SnapshotReceiver {
     private let file: any DiskFile
     private var unsynced = 0
 
-    /// Pieces are made durable about so often, so that the last sync is a short one.
+    /// The file is synced about every this many bytes, so that the final sync is short.
     private static let syncBytes = 8 << 20
 
     init(_ store: SnapshotStore, group: UInt32, mark: StoredMark, totalBytes: UInt64) throws(SnapshotError) {
@@ -49,7 +49,7 @@ public final class SnapshotReceiver {
 
     public var isComplete: Bool { offset == totalBytes }
 
-    /// Checks the whole file and puts it in its place. A file that is not whole is removed: begin anew.
+    /// Verifies the file and installs it. A corrupt file is deleted, and the transfer must restart.
     public func finish() throws(SnapshotError) {
         guard isComplete else { throw .misplaced(expected: offset) }
         let path = SnapshotStore.incomingPath(group, mark)
@@ -64,7 +64,7 @@ public final class SnapshotReceiver {
 
     public func close() { file.close() }
 
-    /// Gives up; what has come goes, as far as the disk lets it.
+    /// Abandons the transfer, and deletes the file if the disk allows.
     public func discard() {
         file.close()
         try? store.disk.remove(SnapshotStore.incomingPath(group, mark))
@@ -81,7 +81,7 @@ public final class SnapshotReceiver {
         }
     }
 
-    /// How much of an earlier try is whole.
+    /// Returns the length of the intact prefix of an earlier attempt.
     private static func wholeEnd(_ disk: any Disk, _ path: String, group: UInt32, mark: StoredMark) -> UInt64 {
         guard let reader = try? SnapshotReader(disk, path: path) else { return 0 }
         defer { reader.close() }

@@ -1,8 +1,8 @@
-/// Small things that a node has to remember beside its log, each in a file of its own that is replaced as a whole.
+/// Small values that a node stores next to its log, each in its own file that is replaced atomically.
 extension SnapshotStore {
     private static let magic: UInt32 = 0x544E_4454  // "TDNT"
 
-    /// Keeps `content` under a name, in the place of what was there, on stable storage.
+    /// Stores `content` durably under a name, replacing the previous value.
     public func keep(_ content: [UInt8], as name: String) throws(DiskError) {
         var bytes: [UInt8] = []
         bytes.append(little: Self.magic)
@@ -20,8 +20,8 @@ extension SnapshotStore {
         try disk.syncDirectory("")
     }
 
-    /// What is kept under a name; nil when nothing is.
-    /// - Throws: ``SnapshotError/damaged(_:)`` when it is not as it was written.
+    /// Returns the content stored under a name, or nil if there is none.
+    /// - Throws: ``SnapshotError/damaged(_:)`` if it is corrupt.
     public func kept(_ name: String) throws(SnapshotError) -> [UInt8]? {
         let bytes: [UInt8]
         do throws(DiskError) {
@@ -35,7 +35,7 @@ extension SnapshotStore {
         }
         guard bytes.count >= 12, bytes.little32(at: 0) == Self.magic else { throw .damaged(name) }
         let end = 8 + Int(bytes.little32(at: 4))
-        // What an earlier, longer one left behind it is no part of it.
+        // Ignore trailing bytes left by an earlier, longer value.
         guard end + 4 <= bytes.count, bytes.little32(at: end) == CRC32C.checksum(bytes, in: 0..<end) else {
             throw .damaged(name)
         }

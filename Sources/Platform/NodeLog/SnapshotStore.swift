@@ -4,7 +4,7 @@ public struct SnapshotStore {
 
     public init(_ disk: any Disk) { self.disk = disk }
 
-    // MARK: writing and reading
+    // MARK: Writing and reading
 
     public func write(
         group: UInt32, mark: StoredMark, configuration: [UInt8], callerHeader: [UInt8], compresses: Bool = true
@@ -20,14 +20,14 @@ public struct SnapshotStore {
         }
     }
 
-    /// The marks of the snapshots of a group by their names, newest first; whether they are whole is not looked at.
+    /// Returns the marks of a group's snapshots from their file names, newest first. The files are not verified.
     public func list(group: UInt32) throws(SnapshotError) -> [StoredMark] {
         try names(startingWith: Self.prefix(group)).map(\.mark)
     }
 
-    // MARK: transfer
+    // MARK: Transfer
 
-    /// Reads a piece of the file as it is, to send it to a peer. Fewer bytes than asked for come only at its end.
+    /// Reads a range of the file's raw bytes, to send to a peer. The result is short only at the end of the file.
     public func piece(
         group: UInt32, mark: StoredMark, at offset: UInt64, count: Int
     ) throws(SnapshotError) -> [UInt8] {
@@ -55,17 +55,17 @@ public struct SnapshotStore {
         }
     }
 
-    /// Takes a snapshot from a peer, from where an earlier try got to.
+    /// Starts to receive a snapshot from a peer, resuming an earlier attempt if there is one.
     public func receive(
         group: UInt32, mark: StoredMark, totalBytes: UInt64
     ) throws(SnapshotError) -> SnapshotReceiver {
         try SnapshotReceiver(self, group: group, mark: mark, totalBytes: totalBytes)
     }
 
-    // MARK: recovery
+    // MARK: Recovery
 
-    /// The marks of all snapshots that are whole, newest first. It reads every file.
-    /// - Parameter quarantining: rename what is damaged, so that it is kept but not found again.
+    /// Returns the marks of all intact snapshots, newest first. It reads every file.
+    /// - Parameter quarantining: whether to rename damaged files, so that they are retained but not found again.
     public func marks(quarantining: Bool) throws(LogError) -> [UInt32: [StoredMark]] {
         var marks: [UInt32: [StoredMark]] = [:]
         do {
@@ -101,7 +101,7 @@ public struct SnapshotStore {
         }
     }
 
-    // MARK: files
+    // MARK: Files
 
     struct Name {
         let group: UInt32
@@ -128,7 +128,7 @@ public struct SnapshotStore {
         }
     }
 
-    /// Removes what belongs to a group that does not live here any more.
+    /// Deletes the snapshots of a group that this node no longer hosts.
     public func forget(group: UInt32) throws(SnapshotError) {
         let marks = try list(group: group)
         try SnapshotError.onDisk { () throws(DiskError) in
@@ -137,8 +137,8 @@ public struct SnapshotStore {
         }
     }
 
-    /// Removes everything of a group but its newest snapshot: older ones, parts, and what was damaged.
-    /// - Throws: ``SnapshotError/damaged(_:)`` where the newest is not whole; the older one is there still.
+    /// Deletes all of a group's files except its newest snapshot: older, partial and damaged ones.
+    /// - Throws: ``SnapshotError/damaged(_:)`` if the newest is corrupt. The older one then remains.
     public func purge(group: UInt32) throws(SnapshotError) {
         let first = try names(startingWith: Self.prefix(group)).first
         let newest = first.map { Self.path($0.group, $0.mark) }
@@ -152,7 +152,7 @@ public struct SnapshotStore {
         }
     }
 
-    /// - Parameter start: names that begin otherwise are not looked at.
+    /// - Parameter start: only names with this prefix are considered.
     private func names(startingWith start: String = "") throws(SnapshotError) -> [Name] {
         let files = try SnapshotError.onDisk { () throws(DiskError) in try disk.list(LogPath.snapshots) }
         return files.lazy.filter { $0.hasPrefix(start) }.compactMap(Self.parse).sorted {
@@ -168,7 +168,7 @@ public struct SnapshotStore {
         return "\(LogPath.snapshots)/\(parts.joined(separator: "-")).snap"
     }
 
-    /// What the names of all files of a group begin with.
+    /// The prefix of the names of a group's files.
     private static func prefix(_ group: UInt32) -> String { LogPath.hex(UInt64(group), digits: 8) }
     static func partName(_ group: UInt32) -> String { "\(prefix(group)).part" }
     static func partPath(_ group: UInt32) -> String { "\(LogPath.snapshots)/\(partName(group))" }

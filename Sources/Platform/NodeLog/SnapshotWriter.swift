@@ -1,7 +1,7 @@
-/// Writes one snapshot, as much at a time as the caller likes.
+/// Writes one snapshot incrementally.
 ///
-/// Nothing is there under its name before ``finish()`` has returned; one that is dropped leaves a `.part` file that the
-/// next one of the group replaces.
+/// The file has its final name only once ``finish()`` has returned. An abandoned writer leaves a `.part` file, which
+/// the group's next snapshot replaces.
 public final class SnapshotWriter {
     private let store: SnapshotStore
     private let file: any DiskFile
@@ -47,8 +47,8 @@ public final class SnapshotWriter {
         if taken > 0 { pending.removeFirst(taken) }
     }
 
-    /// Makes the snapshot durable, puts it in its place, reads it back, and removes those that are not kept.
-    /// Only after this may the log be cut.
+    /// Makes the snapshot durable, installs it, reads it back, and deletes the oldest ones. The log may be truncated
+    /// only after this.
     public func finish() throws(SnapshotError) {
         if !pending.isEmpty { try write(pending) }
         pending = []
@@ -60,7 +60,7 @@ public final class SnapshotWriter {
         try store.place(SnapshotStore.partPath(header.group), group: header.group, mark: header.mark)
     }
 
-    /// Gives up; the part file goes.
+    /// Abandons the snapshot, and deletes its `.part` file.
     public func cancel() throws(SnapshotError) {
         file.close()
         try SnapshotError.onDisk { () throws(DiskError) in

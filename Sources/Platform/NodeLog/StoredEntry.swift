@@ -1,4 +1,4 @@
-/// One entry of a group's log. What its payload means is the caller's business.
+/// One entry of a group's log. Its payload is opaque to the log.
 public struct StoredEntry: Sendable, Equatable {
     public let index: UInt64
     public let term: UInt64
@@ -13,7 +13,7 @@ public struct StoredEntry: Sendable, Equatable {
     }
 }
 
-/// What a group has promised (Raft paper, figure 2): its term, its vote in that term, and a hint how far it committed.
+/// A group's persistent state (Raft paper, figure 2): its term, its vote in that term, and a hint of its commit index.
 public struct StoredHardState: Sendable, Equatable {
     public var term: UInt64
     public var vote: UInt64?
@@ -42,22 +42,24 @@ public struct StoredMark: Sendable, Hashable {
 
 /// One thing to write. Items of a group take effect in their order.
 public enum LogItem: Sendable, Equatable {
-    /// A new term or vote is written twice; a new commit alone costs nothing and travels with the next record.
+    /// A new term or vote is written twice. A new commit index alone causes no write, and goes with the next record.
     case hardState(group: UInt32, StoredHardState)
     /// Consecutive entries. They replace what the group has from the first one's index on.
     case entries(group: UInt32, [StoredEntry])
     /// The entries from `index` on are gone.
     case truncate(group: UInt32, from: UInt64)
-    /// A snapshot that covers the log up to this mark is in its place. Entries that contradict it are gone.
+    /// A snapshot that covers the log up to this mark is installed. Entries that conflict with it are dropped.
     case snapshot(group: UInt32, StoredMark)
-    /// Entries up to `index` will not be asked for again, and may make room. Held to the newest snapshot's index.
+    /// The entries up to `index` are no longer needed, and may be compacted. It is capped at the newest snapshot's
+    /// index.
     case floor(group: UInt32, index: UInt64)
-    /// Nothing was found of the group, and there may have been something: it is ``GroupCondition/mustRejoin`` until
-    /// ``settled(group:)``. Belongs before anything else that is written of it.
+    /// Nothing of the group was found, although it may have existed. It is ``GroupCondition/mustRejoin`` until
+    /// ``settled(group:)``. This must precede all other items of the group.
     case damaged(group: UInt32)
-    /// The log of the group is whole again as it now stands: repaired by its peers, or cut by a decision.
+    /// The group's log is intact again in its current form: its peers have repaired it, or it was deliberately
+    /// truncated.
     case settled(group: UInt32)
-    /// The group does not live here any more.
+    /// This node no longer hosts the group.
     case forget(group: UInt32)
 
     public var group: UInt32 {
@@ -77,14 +79,15 @@ public enum LogItem: Sendable, Equatable {
     }
 }
 
-/// How far a group's log can be relied on after recovery (architecture, section 7).
+/// How far a group's log can be relied on after recovery (docs/log-format.md).
 public enum GroupCondition: Sendable, Equatable {
     case intact
-    /// The last batch is damaged and may have been acknowledged. The replica does not campaign; it votes only for logs
-    /// that reach `from`, or where that is unknown (`nil`) only with all other voters heard. A group of one truncates.
+    /// The last batch is damaged, and may have been acknowledged. The replica does not campaign, and restricts its
+    /// votes (`ReplicaCondition` in Consensus). `from` is the first lost index, or `nil` if that is unknown. A group of
+    /// one replica truncates the log.
     case tailUncertain(from: UInt64?)
-    /// Acknowledged entries from `from` on are lost here, or were replaced in what is lost: no votes and no
-    /// acknowledgements until peers sent them. Entries from `from` on that are still there are not to be relied on.
+    /// Acknowledged entries from `from` on are lost here, or lost records replaced them. The replica neither votes nor
+    /// acknowledges until its peers have resent them. Any remaining entries from `from` on are unreliable.
     case repairing(from: UInt64)
     /// Both copies of term and vote are lost: the replica may not vote under this name again.
     case mustRejoin
@@ -116,14 +119,14 @@ public enum GroupCondition: Sendable, Equatable {
         }
     }
 
-    /// The graver of two findings; of equals the one that begins earlier.
+    /// Returns the more severe of two conditions or, if they are equally severe, the one that starts earlier.
     func joined(with other: GroupCondition) -> GroupCondition {
         if rank != other.rank { return rank > other.rank ? self : other }
         return (index ?? 0) <= (other.index ?? 0) ? self : other
     }
 
-    /// What it comes to in a group of one replica: there is nobody to ask, so a damaged tail is cut off and reported,
-    /// and a lost vote cannot collide. A hole in acknowledged data stays one.
+    /// The condition in a group of one replica. There is no peer to repair from, so a damaged tail is truncated and
+    /// reported, and a lost vote cannot conflict with another. A gap in acknowledged data remains a gap.
     public var inGroupOfOne: GroupCondition {
         switch self {
         case .intact, .tailUncertain, .mustRejoin: .intact

@@ -1,10 +1,11 @@
-/// Which term each entry of a group has, as the few places where it changes: the log keeps no entries in memory.
+/// The term of each entry of a group, stored as the few indexes at which it changes. The log holds no entries in
+/// memory.
 struct TermIndex: Sendable, Equatable {
-    /// (first index, term), ascending; the first one is the mark that the log begins behind.
+    /// Pairs of first index and term, in ascending order. The first pair is the mark after which the log starts.
     private var changes: [StoredMark]
     private(set) var end: StoredMark
 
-    /// An empty log behind `mark`.
+    /// Creates an empty log that starts after `mark`.
     init(after mark: StoredMark = .zero) {
         changes = [mark]
         end = mark
@@ -18,7 +19,7 @@ struct TermIndex: Sendable, Equatable {
         return changes.last { $0.index <= index }?.term
     }
 
-    /// Entries of one term from `first` on; what was there goes. `first` is at most one behind the end.
+    /// Adds entries of one term from `first` on, replacing any existing ones. `first` is at most one past the end.
     mutating func append(first: UInt64, count: UInt64, term: UInt64) {
         cut(from: first)
         if end.term != term { changes.append(StoredMark(index: first, term: term)) }
@@ -31,7 +32,7 @@ struct TermIndex: Sendable, Equatable {
         end = StoredMark(index: index - 1, term: changes.last?.term ?? base.term)
     }
 
-    /// Forgets what lies before `index`.
+    /// Drops the terms of the entries before `index`.
     mutating func drop(through index: UInt64) {
         guard index > base.index, let term = term(at: index) else { return }
         let rest = changes.drop { $0.index <= index }

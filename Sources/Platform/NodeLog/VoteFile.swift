@@ -1,7 +1,8 @@
-/// The second copy of every term and vote, and the durable mark of the log (docs/log-format.md, "votes").
+/// The second copy of every term and vote, and the log's durable mark (docs/log-format.md, "votes").
 ///
-/// Each slot has a page to itself. A group's slots are written in turn, after the log's copy is on stable storage: a
-/// crash can tear one slot only while the log holds the same promise, and can tear the log only while both slots stand.
+/// Each slot has its own page. A group's two slots are written alternately, after the log's copy is durable. A crash
+/// can therefore tear a slot only while the log has the same vote, and can tear the log only while both slots are
+/// intact.
 package struct VoteFile {
     package static let magic: UInt32 = 0x5456_4454  // "TDVT"
     package static let version: UInt32 = 1
@@ -17,7 +18,7 @@ package struct VoteFile {
         package var copies: [UInt32: VoteCopy] = [:]
         var blocks: [UInt32: Int] = [:]
         var blockCount = 0
-        /// Blocks with writing in which no slot is whole; whose they were is unknown.
+        /// The used blocks in which neither slot is intact, so that their groups are unknown.
         var lostBlocks: [Int] = []
         package var mark = LogPosition(raw: 0)
         var markSequence: UInt64 = 0
@@ -46,11 +47,11 @@ package struct VoteFile {
             let size = min(try file.size(), UInt64(blockOffset(LogLimits.groups)))
             return try DiskReading.all(of: file, size: Int(size))
         }
-        // Where the file has grown, it ends with the writing of its last block.
+        // A file that has grown ends with the last write, so pad its last block.
         let block = 2 * LogLimits.page
         bytes += [UInt8](repeating: 0, count: (block - bytes.count % block) % block)
         var contents = Contents()
-        // A damaged first page alone loses nothing: the identity file says whose directory this is.
+        // A damaged first page loses nothing by itself, because the identity file also names the owner.
         if bytes.little32(at: 12) == CRC32C.checksum(bytes, in: 0..<min(12, bytes.count)),
             bytes.little32(at: 0) == magic
         {
@@ -110,7 +111,8 @@ package struct VoteFile {
         try file.write(slot.bytes, at: UInt64(place))
     }
 
-    /// Notes how far the log is durable. It is not synced here: a mark that lags only makes recovery less sure.
+    /// Records how far the log is durable. It is not synced here, because a stale mark only makes recovery less
+    /// certain.
     package mutating func write(mark: LogPosition) throws(DiskError) {
         markSequence += 1
         var bytes: [UInt8] = []

@@ -1,11 +1,11 @@
-/// One of the two places of a group in the votes file.
+/// One of a group's two slots in the votes file.
 package struct VoteSlot: Sendable, Equatable {
     package static let size = 48
     package static let magic: UInt32 = 0x4F56_4454  // "TDVO"
 
     package var block: UInt32
     package var group: UInt32
-    /// Rises by one with each write of the group; odd ones stand in the first slot, even ones in the second.
+    /// Increases by one with each write for the group. Odd numbers go in the first slot, and even ones in the second.
     package var sequence: UInt64
     package var term: UInt64
     package var vote: UInt64?
@@ -34,7 +34,7 @@ package struct VoteSlot: Sendable, Equatable {
         self.isForgotten = isForgotten
     }
 
-    /// Reads the slot that begins at `offset`; `nil` unless it is whole and belongs to this place.
+    /// Reads the slot at `offset`. Returns `nil` unless it is intact and belongs at this position.
     package init?(_ bytes: [UInt8], at offset: Int, block: UInt32, isFirst: Bool) {
         guard offset >= 0, offset <= bytes.count - Self.size, bytes.little32(at: offset) == Self.magic,
             bytes.little32(at: offset + 44) == CRC32C.checksum(bytes, in: offset..<offset + 44),
@@ -49,9 +49,9 @@ package struct VoteSlot: Sendable, Equatable {
     }
 }
 
-/// What the votes file says of one group.
+/// One group's entry in the votes file.
 package struct VoteCopy: Sendable, Equatable {
     package var newest: VoteSlot
-    /// Both slots are as they were written, so the newest is the last promise that was acknowledged.
+    /// Whether both slots are intact, so that the newest has the last acknowledged term and vote.
     package var isWhole: Bool
 }

@@ -1,7 +1,7 @@
-/// Making room: a segment is used again when nobody needs anything in it.
+/// Compaction: a segment is reused once nothing in it is needed.
 extension WriteAheadLog {
-    /// Frees the oldest segments that no group needs, after copying states forward that stand only there.
-    /// - Returns: how many segments were freed. Call ``groupsPinning(oldest:)`` to learn who holds the rest.
+    /// Frees the oldest segments that no group needs, after rewriting the group states that are stored only there.
+    /// - Returns: the number of segments freed. ``groupsPinning(oldest:)`` names the groups that hold the rest.
     public func compact() throws(LogError) -> Int {
         guard !isBroken else { throw .broken }
         var freed = 0
@@ -12,7 +12,7 @@ extension WriteAheadLog {
                 try appendStates(of: Array(needed[slice..<min(slice + 32, needed.count)]))
             }
             if needed.isEmpty, older.count == 1, current.offset == LogLimits.page, let any = states.keys.min() {
-                // The log would end before what the votes file knows to be durable.
+                // Otherwise the log would end before the durable mark in the votes file.
                 try appendStates(of: [any])
             }
             _ = try sync()
@@ -37,13 +37,13 @@ extension WriteAheadLog {
     private func pinning(_ segment: SegmentUse) -> [UInt32] {
         segment.highest.filter { group, index in
             guard let tail = groups[group], !tail.state.isForgotten else { return false }
-            // What was cut off pins nothing.
+            // Truncated entries pin nothing.
             return min(index, tail.terms.end.index) > tail.state.floor
         }.keys.sorted()
     }
 
-    /// Goes on in the next segment: what comes from now on shares no file with what is there.
-    /// - Returns: the segment that was left; nil while the next one is not ready.
+    /// Switches to the next segment, so that later records share no file with the existing ones.
+    /// - Returns: the previous segment, or nil if the next one is not ready.
     public func turnOver() throws(LogError) -> UInt32? {
         guard !isBroken else { throw .broken }
         guard !ready.isEmpty else { return nil }
@@ -53,8 +53,8 @@ extension WriteAheadLog {
         return left
     }
 
-    /// Removes segments that nobody needs, instead of keeping their files for reuse, and what an earlier damage has left.
-    /// - Returns: whether nothing is left of this segment and all before it.
+    /// Deletes the unneeded segments instead of retaining them for reuse, and deletes the damaged files.
+    /// - Returns: whether this segment and all earlier ones are gone.
     public func purge(through segment: UInt32) throws(LogError) -> Bool {
         _ = try compact()
         try LogError.onDisk { () throws(DiskError) in
@@ -63,7 +63,7 @@ extension WriteAheadLog {
             try disk.syncDirectory(LogPath.log)
         }
         spares = []
-        // One on its way to be the next segment may have been one of them, and is not all zeros yet.
+        // A segment that is being prepared may be one of them, and is not fully zeroed yet.
         return building == nil && older.first.map { $0.number > segment } ?? true
     }
 
@@ -85,7 +85,7 @@ extension WriteAheadLog {
 }
 
 extension WriteAheadLog {
-    /// Writes the states of groups anew, as they are.
+    /// Rewrites the current states of these groups.
     func appendStates(of groups: [UInt32]) throws(LogError) {
         var plan = BatchPlan()
         for group in groups {

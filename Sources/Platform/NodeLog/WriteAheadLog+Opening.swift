@@ -1,4 +1,4 @@
-/// Where a log goes on after recovery.
+/// Where a log continues after recovery.
 struct LogStart {
     var older: [SegmentUse]
     package var current: WriteAheadLog.Current
@@ -16,11 +16,11 @@ extension GroupTail {
 }
 
 extension WriteAheadLog {
-    /// Opens the data directory of a node, reads what is there and makes it ready to go on.
+    /// Opens a node's data directory, recovers its content and prepares it for writing.
     ///
-    /// A batch that a crash cut off is removed; damaged files stay as they are until they are renamed.
+    /// A batch that a crash cut off is removed. Damaged files are left unchanged until they are renamed.
     /// - Parameter mustExist: the node is known to have had data, so an empty directory is refused as wiped.
-    /// - Throws: ``LogError``; what is foreign, wiped or of a newer version is left untouched.
+    /// - Throws: ``LogError``. A directory that is foreign, wiped or of a newer version is left untouched.
     public static func open(
         _ disk: any Disk, identity: NodeIdentity, mustExist: Bool = false, settings: LogSettings = LogSettings()
     ) throws(LogError) -> (log: WriteAheadLog, recovered: RecoveredLog) {
@@ -37,11 +37,11 @@ extension WriteAheadLog {
         let log = WriteAheadLog(
             disk: disk, identity: identity, settings: settings, start: start, recovery: recovery,
             votes: VoteFile(voteFile, contents: recovery.votes), spares: spares)
-        try log.mend(recovery)
+        try log.repair(recovery)
         return (log, recovery.recovered)
     }
 
-    /// Goes on behind the last record, or in a new segment where that one is damaged.
+    /// Continues after the last record, or in a new segment if the last one is damaged.
     private static func start(
         _ disk: any Disk, _ identity: NodeIdentity, _ settings: LogSettings, _ recovery: LogRecovery
     ) throws(LogError) -> LogStart {
@@ -65,7 +65,7 @@ extension WriteAheadLog {
             chain: recovery.chain ?? 0, durable: LogPosition(segment: number, offset: UInt32(LogLimits.page)))
     }
 
-    /// Zeroes a batch that was cut off, so that the ground behind the log is zero again.
+    /// Zeroes a torn batch, so that the space after the log is all zero again.
     private static func reopen(
         _ disk: any Disk, _ end: LogWalk.LogEnd, _ settings: LogSettings
     ) throws(LogError) -> any DiskFile {
@@ -76,16 +76,17 @@ extension WriteAheadLog {
             if end.contentEnd > start, settings.fault != .acceptStaleEpoch {
                 try file.write([UInt8](repeating: 0, count: end.contentEnd - start), at: UInt64(start))
             }
-            // As ``settle(_:on:)``.
+            // Sync for the same reason as in ``settle(_:on:)``.
             try file.sync()
             try disk.syncDirectory(LogPath.log)
             return file
         }
     }
 
-    /// After a kill the system may hold what was read only in memory: it counts as durable from now on.
+    /// Syncs the recovered data, which counts as durable from now on. After a kill, it may exist only in the page
+    /// cache.
     private static func settle(_ segments: [SegmentUse], on disk: any Disk) throws(LogError) {
-        // Those before it were synced when it began.
+        // The earlier segments were synced when the last one was started.
         guard let last = segments.last else { return }
         try LogError.onDisk { () throws(DiskError) in
             let file = try disk.open(LogPath.segment(last.number), creating: false)
@@ -110,8 +111,8 @@ extension WriteAheadLog {
         }
     }
 
-    /// Brings both places of every promise up to date, and after damage writes down how each group was found.
-    private func mend(_ recovery: LogRecovery) throws(LogError) {
+    /// Updates both copies of every term and vote. After damage, it also records each group's condition.
+    private func repair(_ recovery: LogRecovery) throws(LogError) {
         var stale: [UInt32] = []
         for found in recovery.recovered.groups where found.condition != .mustRejoin {
             let copy = recovery.votes.copies[found.group]
@@ -125,7 +126,7 @@ extension WriteAheadLog {
             try appendStates(of: Array(written[slice..<min(slice + 32, written.count)]))
         }
         try syncMark()
-        // Twice, so that both slots of a torn block are whole again.
+        // Twice, so that both slots of a torn block are intact again.
         for _ in 0..<2 {
             for group in stale { renewVote(of: group) }
             _ = try sync()

@@ -1,19 +1,20 @@
-/// A segment on its way to be ready: its ground is being zeroed, under another name.
+/// A segment that is being prepared: it is zeroed under a temporary name.
 struct SegmentBuilding {
     package let path: String
     let file: any DiskFile
     var zeroed: Int
 }
 
-/// How much the log can still take.
+/// Whether the log has space for more entries.
 public enum LogSpace: Sendable, Equatable {
     case ample
-    /// Stop proposing: what is left is for terms, votes and marks. Entries may be refused with ``LogError/reserve``.
+    /// Stop proposing: the remaining space is reserved for terms, votes and marks. Entries may be refused with
+    /// ``LogError/reserve``.
     case reserve
 }
 
 extension WriteAheadLog {
-    /// Whether the node should go on proposing. Asked after each ``prepare()``.
+    /// Whether the node should continue to propose. Check it after each ``prepare()``.
     public var space: LogSpace { isDiskLow ? .reserve : .ample }
 
     /// Does a bounded piece of the work of making the next segment ready. For idle moments, and between batches once
@@ -42,16 +43,16 @@ extension WriteAheadLog {
             throw .tooLarge(bytes: plan.bytes, limit: settings.segmentBytes / 2)
         }
         let reserve = plan.hasEntries ? settings.voteReserveBytes : 0
-        let room = settings.segmentBytes - current.offset
-        if plan.bytes + reserve <= room { return }
+        let remainingBytes = settings.segmentBytes - current.offset
+        if plan.bytes + reserve <= remainingBytes { return }
         while ready.isEmpty, try prepare() {}
         if ready.isEmpty {
             if plan.hasEntries { throw .reserve }
-            guard plan.bytes <= room else { throw .disk(.full(LogPath.log)) }
+            guard plan.bytes <= remainingBytes else { throw .disk(.full(LogPath.log)) }
         }
     }
 
-    /// Goes on in the next segment. The old one is synced.
+    /// Switches to the next segment. The current one must have been synced.
     func advance() throws(LogError) {
         while ready.isEmpty, try prepare() {}
         guard let number = ready.first else { throw .disk(.full(LogPath.log)) }
@@ -73,7 +74,7 @@ extension WriteAheadLog {
             do throws(DiskError) {
                 try file.preallocate(UInt64(settings.segmentBytes))
                 let size = try file.size()
-                // What is beyond the length of the others would be read as well.
+                // Zero the whole file, because recovery would also read any bytes beyond the usual segment length.
                 building = SegmentBuilding(path: path, file: file, zeroed: 0)
                 if size > UInt64(settings.segmentBytes) || settings.fault == .acceptStaleEpoch {
                     building?.zeroed = settings.fault == .acceptStaleEpoch ? settings.segmentBytes : 0

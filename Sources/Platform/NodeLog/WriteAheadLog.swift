@@ -1,7 +1,8 @@
-/// The log of a node: one file of records for all its groups (architecture, section 7).
+/// A node's write-ahead log: one sequence of records for all its groups (decision 0007).
 ///
-/// ``append(_:)`` writes a batch at once, ``sync()`` makes everything written durable; between them nothing may be told
-/// to anybody. Synchronous, and used by one thread at a time. After an error with ``LogError/isFatal`` the process ends.
+/// ``append(_:)`` writes a batch at once, and ``sync()`` makes all writes durable. Nothing may be acknowledged between
+/// the two. The log is synchronous, and used by one thread at a time. After an error with ``LogError/isFatal``, the
+/// process must end.
 public final class WriteAheadLog {
     package struct Current {
         var file: any DiskFile
@@ -16,10 +17,10 @@ public final class WriteAheadLog {
     /// The segments before the current one, ascending.
     var older: [SegmentUse]
     package var current: Current
-    /// Segments with nothing in them, zeroed and in their place, ascending.
+    /// The empty segments that are zeroed and have their final names, in ascending order.
     var ready: [UInt32]
     var building: SegmentBuilding?
-    /// Files for reuse; their content is of no use.
+    /// Files for reuse, whose content is obsolete.
     package var spares: [String]
     var isDiskLow = false
     private var votes: VoteFile
@@ -80,10 +81,10 @@ public final class WriteAheadLog {
         }
     }
 
-    // MARK: writing
+    // MARK: Writing
 
-    /// Writes items behind the log, not yet durable.
-    /// - Throws: ``LogError``. Unless it is fatal, nothing was written and the log goes on.
+    /// Appends items to the log, without making them durable.
+    /// - Throws: ``LogError``. Unless it is fatal, nothing was written and the log remains usable.
     public func append(_ items: [LogItem]) throws(LogError) {
         guard !isBroken else { throw .broken }
         try append(try BatchPlan(items, groups: groups, entryLimit: settings.entryLimit))
@@ -97,7 +98,7 @@ public final class WriteAheadLog {
         }
     }
 
-    /// Makes everything appended durable: the log first, then terms and votes in their second place.
+    /// Makes all appended items durable: first the log, then the second copies of terms and votes.
     public func sync() throws(LogError) -> Durable {
         guard !isBroken else { throw .broken }
         do throws(DiskError) {
@@ -159,8 +160,8 @@ public final class WriteAheadLog {
     private func flush() throws(LogError) {
         guard !buffer.isEmpty else { return }
         let end = current.offset + buffer.count
-        // A page is begun by writing all of it, with the zeros that are there. Where the system does not have it in memory
-        // any more, it would otherwise read it from the disk first, while everybody waits for this batch.
+        // Write a new page in full, padded with zeros. Otherwise, if the page is no longer cached, the kernel would
+        // first read it from the disk while all callers wait for this batch.
         let pageEnd = (end + LogLimits.page - 1) / LogLimits.page * LogLimits.page
         if current.offset <= pageEnd - LogLimits.page { buffer += repeatElement(0, count: pageEnd - end) }
         try LogError.onDisk { () throws(DiskError) in try current.file.write(buffer, at: UInt64(current.offset)) }
@@ -176,9 +177,9 @@ public final class WriteAheadLog {
         durable = LogPosition(segment: current.use.number, offset: UInt32(current.offset))
     }
 
-    // MARK: votes
+    // MARK: Votes
 
-    /// Puts the promise of a group on the list for the next sync even if it has not changed.
+    /// Rewrites a group's term and vote at the next sync, even if they have not changed.
     func renewVote(of group: UInt32) { pendingVotes.insert(group) }
 
     private func syncVotes() throws(DiskError) {

@@ -2,7 +2,7 @@ import Cluster
 import Primitives
 import Testing
 
-/// When a reply leaves a shard, and what a call is told that has none (architecture, sections 3 and 5).
+/// When a reply leaves a shard, and which error a call without a reply gets.
 @Suite struct ReplyTests {
     private let n1 = NodeID("n1")
     private let n2 = NodeID("n2")

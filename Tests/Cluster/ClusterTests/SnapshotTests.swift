@@ -2,7 +2,7 @@ import Cluster
 import Primitives
 import Testing
 
-/// The committed state of a shard in bytes, and shards that go on from it (architecture, section 7).
+/// The committed state of a shard in bytes, and shards that resume from it.
 @Suite struct SnapshotTests {
     private let n1 = NodeID("n1")
 

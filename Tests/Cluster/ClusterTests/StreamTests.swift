@@ -3,7 +3,7 @@ import Primitives
 import Synchronization
 import Testing
 
-/// Logged messages: exactly once and in order per pair of shards, whatever the links do (architecture, section 3).
+/// Logged messages: exactly once and in order per pair of shards, whatever the links do.
 @Suite struct StreamTests {
     private let n1 = NodeID("n1")
     private let n2 = NodeID("n2")

@@ -1,7 +1,7 @@
 import NodeLog
 import Testing
 
-/// Architecture, section 7: a batch that nobody was told of disappears without a trace; nothing else does.
+/// An unacknowledged batch disappears without a trace; nothing else does.
 @Suite struct TornWriteTests {
     static let last: [LogItem] = [
         .hardState(group: 1, StoredHardState(term: 3, vote: 9, commit: 5)),

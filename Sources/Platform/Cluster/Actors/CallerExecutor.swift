@@ -8,11 +8,11 @@ internal import Primitives
 /// ``ClusterNode/submit``. A task that prefers this executor runs such code without changing threads. On the shard's
 /// own executor, each piece of it would be a separate job (decision 0003).
 public final class CallerExecutor: TaskExecutor, JobRunning {
-    /// Calls that a task may make without a pause before the loop gets to its sockets again.
+    /// The number of calls that a task may make without suspending before it must yield to the loop's sockets.
     private static let callLimit = 256
 
     private let jobs: JobQueue
-    /// Calls since the task that runs was taken up; negative while none runs. Written on the loop only.
+    /// The calls since the current job started; negative while no job runs. Written only on the loop.
     private let calls = Atomic<Int>(-1)
 
     public init(loop: any EntityLoop) { jobs = JobQueue(loop: loop) }
@@ -25,8 +25,9 @@ public final class CallerExecutor: TaskExecutor, JobRunning {
         calls.store(-1, ordering: .relaxed)
     }
 
-    /// Counts a call that is answered without a pause; on the loop only.
-    /// - Returns: `complete`, and after too many calls one that gives the loop time before it answers.
+    /// Counts a call that may complete without suspending. Call it only on the loop.
+    /// - Returns: `complete`, or after too many calls a wrapper that delays the reply so that the loop can do other
+    ///   work.
     func counted<Answer>(_ complete: @escaping @Sendable (Answer) -> Void) -> @Sendable (Answer) -> Void
     where Answer: Sendable {
         let count = calls.load(ordering: .relaxed)

@@ -2,14 +2,14 @@ public import NodeLog
 public import Primitives
 internal import Synchronization
 
-/// A page of what an entity has put aside, the newest first.
+/// A request for a page of an entity's archived entries, newest first.
 struct ArchivePage: WireValue, Equatable {
     static let limit = 200
-    /// What is on a page stays far below a frame: a longer one ends earlier.
+    /// A page ends early at this size, so that it stays far below the frame limit.
     static let bytes = 1 << 20
 
     var entity: EntityID
-    /// Everything on the page stands before this place.
+    /// All entries of the page precede this position.
     var before: ArchivePlace
     var count: Int
 
@@ -31,7 +31,7 @@ struct ArchivePage: WireValue, Equatable {
     }
 }
 
-/// A piece of an archive file, as it is.
+/// A range of an archive file's raw bytes.
 struct ArchivePiece: WireValue, Equatable {
     var name: ArchiveName
     var total: UInt64
@@ -56,20 +56,20 @@ struct ArchivePiece: WireValue, Equatable {
     }
 }
 
-/// Which shard's archive is looked at next, one at a time.
+/// Schedules the check and repair of shards' archives, one shard at a time.
 final class ArchiveMending: Sendable {
-    /// Ticks between two looks: at one shard, since each costs a listing of a folder.
+    /// The ticks between two checks. A check covers one shard, because it costs a directory listing.
     private static let ticks = 2
     private let state = Mutex((tick: 0, turn: 0, isBusy: false, urgent: [UInt32]()))
-    /// Shards of which all files are being read.
+    /// The shards whose files are being verified.
     let proving = Mutex<Set<ShardID>>([])
 
-    /// Whose turn it is, where it is time for one; the next one comes after ``end()``.
+    /// Returns the shard to check, if a check is due. No other check starts until ``end()``.
     func begin(among shards: [Shard]) -> Shard? {
         state.withLock { state in
             state.tick += 1
             guard !state.isBusy, !shards.isEmpty else { return nil }
-            // The ticks between two looks are for those that cannot wait for their turn.
+            // The ticks between regular checks are used for urgent groups.
             if state.tick < Self.ticks {
                 guard let group = state.urgent.popLast() else { return nil }
                 let shard = shards.first { $0.id.number == group }
@@ -81,7 +81,7 @@ final class ArchiveMending: Sendable {
         }
     }
 
-    /// Somebody waits for what these groups lack.
+    /// Marks groups as urgent, because other work is waiting for their missing files.
     func hurry(_ groups: Set<UInt32>) {
         state.withLock { $0.urgent = groups.subtracting($0.urgent).sorted() + $0.urgent }
     }
@@ -89,13 +89,13 @@ final class ArchiveMending: Sendable {
     func end() { state.withLock { $0.isBusy = false } }
 }
 
-/// What entities have put aside: pages of it, and what the archive of a replica lacks.
+/// Reading entities' archives, and repairing the archive of a replica.
 extension ClusterNode {
-    /// The newest entries that an entity has put aside before a place, the newest first.
+    /// Returns an entity's newest archived entries before a position, newest first.
     ///
-    /// The leader of its shard is asked first, then whoever else keeps it: what one of them finds damaged is not lost.
+    /// Queries the shard's leader first and then the other replicas, so that one damaged copy loses nothing.
     /// - Parameter limit: at most 200.
-    /// - Throws: ``CallError`` when none of them answers.
+    /// - Throws: ``CallError`` if no replica can serve the page.
     public func archived(
         _ limit: Int, of entity: EntityID, before place: ArchivePlace = .end
     ) async throws -> [ArchivedEntry] {
@@ -113,7 +113,8 @@ extension ClusterNode {
         throw failure
     }
 
-    /// As ``archived(_:of:before:)``, with all that was committed before the call: no other replica stands in.
+    /// Like ``archived(_:of:before:)``, but includes everything committed before the call. Only the leader may serve
+    /// it.
     public func archivedByLeader(
         _ limit: Int, of entity: EntityID, before place: ArchivePlace
     ) async throws -> [ArchivedEntry] {
@@ -124,8 +125,8 @@ extension ClusterNode {
         return entries
     }
 
-    /// As ``archived(_:of:before:)``, with all that the entity had put aside up to its entry of this time: a replica stands in
-    /// for the leader only where it has that one.
+    /// Like ``archived(_:of:before:)``, but includes everything up to the entity's entry at the time `newest`. Another
+    /// replica may serve it instead of the leader only if it has that entry.
     public func archived(
         _ limit: Int, of entity: EntityID, before place: ArchivePlace, upTo newest: Instant
     ) async throws -> [ArchivedEntry] {
@@ -142,30 +143,30 @@ extension ClusterNode {
         throw CallError.notExecuted(.notConnected)
     }
 
-    func readAsLeader(_ page: ArchivePage, _ give: @escaping @Sendable ([UInt8]) -> Void) {
+    func readAsLeader(_ page: ArchivePage, _ complete: @escaping @Sendable ([UInt8]) -> Void) {
         confirm(settings.map.shard(of: page.entity)) { [self] progress in
-            if progress == nil { give(Self.answer(nil)) } else { read(page, give) }
+            if progress == nil { complete(Self.answer(nil)) } else { read(page, complete) }
         }
     }
 
-    /// Answers with a page, or with nothing where this replica cannot tell.
-    func read(_ page: ArchivePage, _ give: @escaping @Sendable ([UInt8]) -> Void) {
+    /// Completes with an encoded page, or with an encoded nil if this replica cannot serve it.
+    func read(_ page: ArchivePage, _ complete: @escaping @Sendable ([UInt8]) -> Void) {
         let source = settings.map.shard(of: page.entity)
-        guard let shard = shard(source) else { return give(Self.answer(nil)) }
+        guard let shard = shard(source) else { return complete(Self.answer(nil)) }
         shard.enter { [world] shard in
-            guard let newest = shard.archived(page) else { return give(Self.answer(nil)) }
+            guard let newest = shard.archived(page) else { return complete(Self.answer(nil)) }
             guard !newest.parts.isEmpty, let snapshotStorage = world.snapshotStorage else {
-                return give(Self.answer(page.cut(newest.entries)))
+                return complete(Self.answer(page.cut(newest.entries)))
             }
             snapshotStorage.read { reader in
                 do throws(ArchiveError) {
                     let older = try reader.newest(
                         page.count, of: ShardArchive.owner(page.entity), before: page.before, group: source.number,
                         parts: newest.parts)
-                    give(Self.answer(page.cut(newest.entries + older)))
+                    complete(Self.answer(page.cut(newest.entries + older)))
                 } catch {
-                    // Another replica has it; this one looks for what it lacks, and fetches that.
-                    give(Self.answer(nil))
+                    // The caller tries another replica. Archive repair fetches the missing file for this one.
+                    complete(Self.answer(nil))
                     guard case .damaged(let name) = error else { return }
                     snapshotStorage.run { $0.distrust(name, group: source.number) }
                 }
@@ -181,14 +182,15 @@ extension ClusterNode {
         return writer.bytes
     }
 
-    /// All that this replica has of what an entity has put aside, for invariant checks; nil where it cannot tell.
+    /// Reads all of an entity's archived entries from this replica, for invariant checks. Yields nil if it cannot.
     package func archivedHere(
-        _ entity: EntityID, before place: ArchivePlace = .end, _ give: @escaping @Sendable ([ArchivedEntry]?) -> Void
+        _ entity: EntityID, before place: ArchivePlace = .end,
+        _ complete: @escaping @Sendable ([ArchivedEntry]?) -> Void
     ) {
         read(ArchivePage(entity, before: place, count: ArchivePage.limit)) { [weak self] bytes in
-            guard let page = Self.entries(bytes) else { return give(nil) }
-            guard let last = page.last, let self else { return give(page) }
-            archivedHere(entity, before: last.place) { rest in give(rest.map { page + $0 }) }
+            guard let page = Self.entries(bytes) else { return complete(nil) }
+            guard let last = page.last, let self else { return complete(page) }
+            archivedHere(entity, before: last.place) { rest in complete(rest.map { page + $0 }) }
         }
     }
 
@@ -203,9 +205,9 @@ extension ClusterNode {
         return entries
     }
 
-    // MARK: files
+    // MARK: Files
 
-    /// Writes a part that has ended, and merges files where there are enough.
+    /// Writes a completed part, and merges files if there are enough.
     func keep(_ part: ArchivePart, of shard: ShardID) {
         if settings.planted == .forgetParts { return }
         guard let snapshotStorage = world.snapshotStorage else { return }
@@ -217,22 +219,23 @@ extension ClusterNode {
         }
     }
 
-    func read(_ shard: ShardID, _ part: UInt64, _ offset: UInt64, _ give: @escaping @Sendable ([UInt8]) -> Void) {
-        guard let snapshotStorage = world.snapshotStorage else { return give([0]) }
+    func read(_ shard: ShardID, _ part: UInt64, _ offset: UInt64, _ complete: @escaping @Sendable ([UInt8]) -> Void) {
+        guard let snapshotStorage = world.snapshotStorage else { return complete([0]) }
         snapshotStorage.run { files in
             var writer = ByteWriter()
             writer.write(files.archivePiece(holding: part, group: shard.number, at: offset))
-            give(writer.bytes)
+            complete(writer.bytes)
         }
     }
 
-    /// Looks from time to time whether all parts of an archive are here, and goes on merging.
+    /// Periodically checks that this node has all parts of an archive, and continues merging.
     func mendArchives() {
         if let shard = mending.begin(among: shardsInOrder) { mend(shard) }
     }
 
-    /// Reads all files of a shard, with other work between two of them; what is not whole is fetched soon.
-    /// - Parameter whole: called only if nothing is missing or damaged, and nobody else is reading them just now.
+    /// Verifies all archive files of a shard, yielding between files. Missing or damaged files are fetched soon after.
+    /// - Parameter whole: called only if nothing is missing or damaged, and no other verification of the shard is
+    ///   running.
     func proveArchive(of id: ShardID, whole: @escaping @Sendable () -> Void) {
         guard let snapshotStorage = world.snapshotStorage else { return whole() }
         guard let shard = shard(id), mending.proving.withLock({ $0.insert(id).inserted }) else { return }
@@ -272,11 +275,11 @@ extension ClusterNode {
         }
     }
 
-    /// Takes the file that holds a part from the first of these nodes that has it.
+    /// Fetches the file that contains a part from the first of these peers that has it.
     private func fetch(_ part: UInt64, of shard: Shard, at offset: UInt64, from peers: ArraySlice<NodeID>) {
         guard let snapshotStorage = world.snapshotStorage else { return mending.end() }
         guard let peer = peers.first else {
-            // What nobody gives does not keep later gaps open.
+            // No peer has this part. Skip it, so that later gaps are still repaired.
             return snapshotStorage.run { [weak self] files in
                 let later = try? files.archive.names(group: shard.id.number).first { $0.first > part }
                 let series = ArchiveSeries.allCases.first { $0.firstPart > part }
@@ -302,28 +305,29 @@ extension ClusterNode {
 
     private static func piece(_ bytes: [UInt8]) -> ArchivePiece? {
         var reader = ByteReader(bytes)
-        // What cannot be read is no piece.
+        // Treat an undecodable reply as a missing piece.
         return (try? reader.readOptional(ArchivePiece.self)).flatMap(\.self)
     }
 }
 
 extension [ArchivedEntry] {
-    /// Whether nothing stands before this page of an archive: it is short, and not for its bytes.
+    /// Whether this is the archive's oldest page: it is shorter than requested, and the byte limit did not cut it.
     public func isLastPage(askedFor limit: Int) -> Bool {
         count < Swift.min(limit, ArchivePage.limit) && reduce(0) { $0 + $1.size } < ArchivePage.bytes
     }
 }
 
 extension ArchivePage {
-    /// The newest of these, each once: a part may have ended between two looks.
+    /// Returns the newest entries that fit the page, without duplicates: a part may have been completed between two
+    /// reads.
     fileprivate func cut(_ entries: [ArchivedEntry]) -> [ArchivedEntry] {
         var numbers: Set<UInt64> = []
         let all = entries.filter { numbers.insert($0.place.number).inserted }
-        var room = Self.bytes
+        var remainingBytes = Self.bytes
         return Array(
             all.sorted { $0.place > $1.place }.prefix(count).prefix { entry in
-                defer { room -= entry.size }
-                return room > 0
+                defer { remainingBytes -= entry.size }
+                return remainingBytes > 0
             })
     }
 }

@@ -1,23 +1,24 @@
 internal import Primitives
 
-/// Waiting for what is on the way between shards.
+/// Waiting for messages that are in flight between shards.
 extension ClusterNode {
-    /// Waits until the messages that were committed before this call have had their effect.
+    /// Waits until the messages that were committed before this call have taken effect.
     /// - Parameters:
-    ///   - hops: how far messages that are caused by messages are followed; a busy cluster never runs out of them.
-    ///   - pause: called between two looks; it throws to give up.
-    /// - Throws: ``CallError`` when a shard has no leader that answers.
+    ///   - hops: how many generations of messages caused by messages to wait for. In a busy cluster they never end.
+    ///   - pause: called between two polls; it throws to give up.
+    /// - Throws: ``CallError`` if a shard has no leader that replies.
     public func awaitDelivery(hops: Int, pause: () async throws -> Void) async throws {
         var delivered: [ShardID: [ShardID: UInt64]] = [:]
         for _ in 0..<hops {
-            // A look is not of one moment: only one that begins after an arrival shows all that this has caused.
+            // A poll is not atomic. Only a poll that starts after a message has arrived shows all messages that it
+            // caused.
             var seen = try await streamProgress(of: Set((0..<settings.map.shardCount).map { ShardID($0) }))
             let ends = seen.mapValues(\.ends)
             if ends == delivered { return }
             while true {
                 let behind = ends.flatMap { source, lasts in
                     lasts.flatMap { target, last -> [ShardID] in
-                        // A stream that ends earlier than it did has begun anew, after a recovery of either end.
+                        // If a stream's end has moved back, the stream has restarted after a recovery of either shard.
                         guard let sender = seen[source], sender.ends[target] ?? 0 >= last else { return [] }
                         return seen[target]?.mark(of: source, whichSays: sender) ?? 0 < last ? [source, target] : []
                     }
@@ -48,14 +49,15 @@ extension ClusterNode {
         }
     }
 
-    /// Tells how far a shard is once a majority has confirmed that it is led here, as for any read; else nil.
-    func confirm(_ id: ShardID, _ give: @escaping @Sendable (StreamProgress?) -> Void) {
-        guard let shard = shard(id) else { return give(nil) }
+    /// Completes with a shard's stream progress once a majority has confirmed that this node leads it, as for any read.
+    /// Otherwise completes with nil.
+    func confirm(_ id: ShardID, _ complete: @escaping @Sendable (StreamProgress?) -> Void) {
+        guard let shard = shard(id) else { return complete(nil) }
         shard.enter { shard in
-            guard shard.streams(since: nil) != nil else { return give(nil) }
+            guard shard.streams(since: nil) != nil else { return complete(nil) }
             shard.input { core, _ in
                 let progress = StreamProgress(of: id, core.state)
-                let slot = ReplySlot.local { give(try? $0.map { _ in progress }.get()) }
+                let slot = ReplySlot.local { complete(try? $0.map { _ in progress }.get()) }
                 core.answer(.reply(slot, .success(.bytes([]))))
             }
         }

@@ -1,9 +1,9 @@
 internal import Membership
 internal import Primitives
 
-/// What this node tells of itself in figures.
+/// This node's metrics.
 extension ClusterNode {
-    /// Gathers the figures; called back on any loop.
+    /// Collects the metrics. `body` may be called on any loop.
     public func figures(_ body: @escaping @Sendable (NodeFigures) -> Void) {
         world.log.figures { [self] log in body(figures(with: log)) }
     }

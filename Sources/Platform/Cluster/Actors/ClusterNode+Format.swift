@@ -3,7 +3,8 @@ internal import Synchronization
 
 /// The node's format version, and that of a cluster that it founds (decision 0038).
 extension ClusterNode {
-    /// The format of the cluster's version floor, as far as this node knows. It is at least that of every frame received.
+    /// The format of the cluster's version floor, as far as this node knows. It is at least that of every frame
+    /// received.
     public var format: FormatVersion { port.format.current }
 
     public var formats: FormatRange { FormatRange(oldest: format.floor, newest: settings.formats.newest) }

@@ -1,9 +1,9 @@
 internal import Membership
 internal import Primitives
 
-/// Who is there. It hints at elections and tells operators; shards open, move and close by logs alone.
+/// Membership by gossip. It only prompts elections and informs operators; logs alone open, move and close shards.
 extension ClusterNode {
-    /// The membership as this node tells and hears of it.
+    /// Creates the driver that sends and receives this node's gossip.
     static func gossip(
         _ settings: Settings, _ world: NodeWorld, send: @escaping @Sendable (Frame, NodeID) -> Void
     ) -> GossipDriver {
@@ -15,8 +15,8 @@ extension ClusterNode {
         let log = world.log
         return GossipDriver(
             swim, map: settings.map, loop: world.control, clock: world.clock, send: send,
-            describe: { told in
-                var metadata = told
+            describe: { announced in
+                var metadata = announced
                 metadata.leads = led(settings, log)
                 metadata.load = world.load()
                 return metadata
@@ -28,7 +28,7 @@ extension ClusterNode {
             missed: { log.missesLink(to: $0) })
     }
 
-    /// The shards that this node leads, as bits.
+    /// Returns a bitmap of the shards that this node leads.
     private static func led(_ settings: Settings, _ log: any ShardLog) -> [UInt8] {
         var bits = [UInt8](repeating: 0, count: Int(settings.map.shardCount + 7) / 8)
         for number in 0..<settings.map.shardCount where log.leader(of: ShardID(number)) == settings.node {

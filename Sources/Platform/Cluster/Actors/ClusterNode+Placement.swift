@@ -2,42 +2,42 @@ internal import Membership
 public import Primitives
 internal import Synchronization
 
-/// Whether the registry is being asked, and is to be asked again.
+/// Allows one query for the shard map at a time, and remembers whether another was requested meanwhile.
 final class RegistryAsking: Sendable {
-    private let state = Mutex((isAsking: false, isAskedAgain: false))
+    private let state = Mutex((isInFlight: false, isRequestedAgain: false))
     private let turn = Atomic<Int>(0)
 
-    /// Another number each time.
+    /// A counter that increases at each read.
     var next: Int { turn.wrappingAdd(1, ordering: .relaxed).oldValue }
 
-    /// False when somebody asks already; it is then asked again.
+    /// Returns false if a query is in flight. In that case another query follows it.
     func begin() -> Bool {
         state.withLock { state in
-            if state.isAsking { state.isAskedAgain = true }
-            defer { state.isAsking = true }
-            return !state.isAsking
+            if state.isInFlight { state.isRequestedAgain = true }
+            defer { state.isInFlight = true }
+            return !state.isInFlight
         }
     }
 
-    /// True when it was to be asked again.
+    /// Returns true if another query was requested meanwhile.
     func end() -> Bool {
         state.withLock { state in
-            defer { state = (isAsking: false, isAskedAgain: false) }
-            return state.isAskedAgain
+            defer { state = (isInFlight: false, isRequestedAgain: false) }
+            return state.isRequestedAgain
         }
     }
 }
 
-/// Following the registry: which shards are where, and what that means for this node.
+/// Tracking the registry's shard map, and opening and closing this node's shards to match it.
 extension ClusterNode {
-    /// How often the registry is asked without a reason.
-    static let askAgain = TimeSpan.seconds(2)
+    /// The interval at which the registry is polled.
+    static let pollInterval = TimeSpan.seconds(2)
     static let registryEntity = EntityID(.cluster, ClusterState.key)
 
-    /// Where shards are, as far as this node has heard.
+    /// The newest shard map that this node knows.
     public var map: ShardMap { currentMap.withLock { $0 } }
 
-    /// Asks the registry of the cluster, which answers wherever it is.
+    /// Sends a command to the cluster's registry, on whichever node leads it.
     public func ask(
         _ command: ClusterCommand, timeout: TimeSpan = .seconds(2),
         complete: @escaping @Sendable (Result<ClusterReply, CallError>) -> Void
@@ -58,7 +58,7 @@ extension ClusterNode {
         }
     }
 
-    /// Begins to follow: hears of changes as they are committed, and asks once in a while all the same.
+    /// Starts tracking the registry: subscribes to its committed changes, and also polls it.
     func follow() {
         let meta = settings.map.meta
         _ = events.read([meta], after: nil) { [weak self] _ in
@@ -72,12 +72,12 @@ extension ClusterNode {
     private func poll() {
         guard !isStopped.load(ordering: .relaxed) else { return }
         askForMap()
-        lookForMissing()
-        world.control.schedule(after: Self.askAgain) { [weak self] in self?.poll() }
+        replaceMissingNodes()
+        world.control.schedule(after: Self.pollInterval) { [weak self] in self?.poll() }
     }
 
-    /// Whoever leads the registry asks it to replace nodes that have been away for too long.
-    private func lookForMissing() {
+    /// On the registry's leader, requests the replacement of nodes that have been absent for too long.
+    private func replaceMissingNodes() {
         guard settings.replaceAfter > .zero else { return }
         let map = map
         let present = Set(membership.members.filter(\.status.takesPart).map(\.id) + connected)
@@ -92,26 +92,26 @@ extension ClusterNode {
 
     func askForMap() {
         guard registry.begin() else { return }
-        ask(.map(since: map.epoch)) { [weak self] result in self?.heard(result) }
+        ask(.map(since: map.epoch)) { [weak self] result in self?.receiveMap(result) }
     }
 
-    private func heard(_ result: Result<ClusterReply, CallError>) {
-        let isAskedAgain = registry.end()
+    private func receiveMap(_ result: Result<ClusterReply, CallError>) {
+        let isRequestedAgain = registry.end()
         guard !isStopped.load(ordering: .relaxed) else { return }
         switch result {
         case .success(.map(let newer)):
             if let newer, newer.founding == settings.map.founding { world.log.follow(newer) }
             announce()
         case .success(.refused(.notFounded)) where map.epoch == 1: found()
-        case .failure: askAround()
+        case .failure: queryPeerForMap()
         default: break
         }
-        if isAskedAgain { askForMap() }
+        if isRequestedAgain { askForMap() }
     }
 
-    /// The registry is not where this node takes it to be, or has no leader: any other node may know a newer map. It was
-    /// committed, whoever tells of it.
-    private func askAround() {
+    /// Queries another node for a newer map, because the registry has moved or has no leader. Any node's map is
+    /// committed, so it is safe to use.
+    private func queryPeerForMap() {
         let others = map.nodes.filter { $0 != id }
         guard !others.isEmpty else { return }
         ask(.map(since: map.epoch), of: others[registry.next % others.count]) { [weak self] result in
@@ -124,7 +124,7 @@ extension ClusterNode {
         }
     }
 
-    /// Tells the registry what it does not know of this node.
+    /// Sends this node's profile to the registry if the map shows a different one.
     private func announce() {
         let profile = profile
         guard let known = map.member(id), known.profile != profile else { return }
@@ -133,19 +133,20 @@ extension ClusterNode {
         }
     }
 
-    /// What this node says of itself.
+    /// The profile that this node announces.
     private var profile: NodeProfile {
         NodeProfile(
             zone: settings.metadata.zone, address: settings.metadata.address, disk: settings.disk,
             formats: settings.formats)
     }
 
-    /// Takes a node in that is no member yet, if the registry does.
+    /// Admits a new node, if the registry accepts it.
     public func join(_ request: JoinRequest, digest: [UInt8], answer: @escaping @Sendable (JoinAnswer) -> Void) {
         guard request.methodTable == settings.table.hash else {
             return answer(.refused("it runs another application than this cluster: the method tables are not the same"))
         }
-        // What is known here holds, whether the registry can be asked or not; only who is unknown may be known elsewhere.
+        // The local map settles the case of a known member, even if the registry is unreachable. Only an unknown node
+        // may be listed in a newer map.
         if let known = map.member(request.node), known.profile.disk != 0 {
             let isSame = known.profile.disk == request.profile.disk
             return answer(isSame ? .accepted(map) : .refused("\(ClusterRefusal.nameTaken)"))
@@ -161,17 +162,19 @@ extension ClusterNode {
         }
     }
 
-    /// A group that is led here is so far on its way.
+    /// Reports to the registry that a group led by this node has reached a stage of its move.
     func reached(_ shard: ShardID, _ stage: MoveStage, _ decision: UInt64) {
-        let tell: @Sendable () -> Void = { [weak self] in self?.ask(.reached(shard, stage, decision: decision)) { _ in }
+        let report: @Sendable () -> Void = { [weak self] in
+            self?.ask(.reached(shard, stage, decision: decision)) { _ in }
         }
         let map = map
-        guard stage == .settled, map.target(of: shard) == [id], map.replicas(of: shard) != [id] else { return tell() }
-        // All others remove their files when they hear of it. The log says it again until the map shows it.
-        proveArchive(of: shard, whole: tell)
+        guard stage == .settled, map.target(of: shard) == [id], map.replicas(of: shard) != [id] else { return report() }
+        // The report makes all other replicas delete their files, so verify this copy first. The log repeats the report
+        // until the map reflects it.
+        proveArchive(of: shard, whole: report)
     }
 
-    /// The log follows another map.
+    /// Applies the new map that the log has adopted.
     func placed(_ change: Placing) {
         adopt(floor: change.map.floor)
         currentMap.withLock { $0 = change.map }
@@ -185,8 +188,8 @@ extension ClusterNode {
         let feeders = events.follow(change.map)
         guard !feeders.isEmpty else { return }
         subscribe(to: feeders)
-        // They may not have the map yet.
-        world.control.schedule(after: Self.askAgain) { [weak self] in self?.subscribe(to: feeders) }
+        // Subscribe again later, because the peers may not have the new map yet.
+        world.control.schedule(after: Self.pollInterval) { [weak self] in self?.subscribe(to: feeders) }
     }
 
     private func subscribe(to peers: [NodeID]) {
@@ -196,7 +199,7 @@ extension ClusterNode {
         }
     }
 
-    /// Opens groups that this node keeps.
+    /// Opens groups that this node hosts.
     func open(_ groups: [ShardID]) {
         for group in groups {
             let executor = ShardExecutor(loop: world.loops[Int(group.number) % world.loops.count])

@@ -1,44 +1,44 @@
 public import Primitives
 
-/// What one node asks of another for operators.
+/// Requests from one node to another, mainly for operators.
 extension ClusterNode {
-    /// How long a node may take to answer.
+    /// How long a peer may take to reply.
     private static let timeout = TimeSpan.seconds(1)
 
-    /// What a node knows of its replicas.
-    /// - Throws: ``CallError`` when there is no connection, or no answer in time.
+    /// Returns the status of a node's replicas.
+    /// - Throws: ``CallError`` if there is no connection, or no reply in time.
     public func shardReports(of peer: NodeID) async throws -> [ShardReport] {
         var reader = ByteReader(try await ask(.shards, of: peer))
         return try reader.readList(limit: settings.map.groupCount)
     }
 
-    /// Asks a node that leads a shard to hand it over.
-    /// - Returns: false when it does not lead it, or the heir is not ready: it keeps no replica, does not answer, or
-    ///   lacks too much of the log.
-    /// - Throws: ``CallError`` when there is no connection, or no answer in time.
+    /// Asks a shard's leader to transfer its leadership.
+    /// - Returns: false if the node does not lead the shard, or if the successor is not ready: it has no replica, does
+    ///   not respond, or lags too far.
+    /// - Throws: ``CallError`` if there is no connection, or no reply in time.
     public func transfer(_ shard: ShardID, from leader: NodeID, to heir: NodeID) async throws -> Bool {
         var reader = ByteReader(try await ask(.transfer(shard, to: heir), of: leader))
         return try reader.readFlag()
     }
 
-    /// What a node tells of itself in figures.
-    /// - Throws: ``CallError`` when there is no connection, or no answer in time; ``WireError`` when the answer cannot be
-    ///   read.
+    /// Returns a node's metrics.
+    /// - Throws: ``CallError`` if there is no connection, or no reply in time; ``WireError`` if the reply cannot be
+    ///   decoded.
     public func figures(of peer: NodeID) async throws -> NodeFigures {
         try NodeFigures(decoding: try await ask(.figures, of: peer))
     }
 
-    /// Asks a node to remove what its disk holds beside the present state of its shards.
-    /// - Returns: whether that is done; the same order is given again until it is.
-    /// - Throws: ``CallError`` when there is no connection, or no answer in time.
+    /// Asks a node to delete everything on its disk except the current state of its shards.
+    /// - Returns: whether the purge is complete. The caller repeats the same order until it is.
+    /// - Throws: ``CallError`` if there is no connection, or no reply in time.
     public func purge(_ order: PurgeOrder, on peer: NodeID) async throws -> Bool {
         var reader = ByteReader(try await ask(.purge(order), of: peer))
         return try reader.readFlag()
     }
 
-    /// Asks a node whether its shards have nothing on the way any more that was there when they were first asked with this
-    /// number: messages hold what entities may have forgotten meanwhile.
-    /// - Throws: ``CallError`` when there is no connection, or no answer in time.
+    /// Asks a node whether its shards have delivered all messages that were in flight at the first request with this
+    /// number. Messages can contain data that entities have since erased.
+    /// - Throws: ``CallError`` if there is no connection, or no reply in time.
     public func hasSettled(_ number: UInt64, on peer: NodeID) async throws -> Bool {
         var reader = ByteReader(try await ask(.settled(number), of: peer))
         return try reader.readFlag()
@@ -69,40 +69,40 @@ extension ClusterNode {
         if !send(frame, to: peer, on: .calls) { calls.end(request, .failure(.notExecuted(.notConnected))) }
     }
 
-    private func answer(_ question: NodeQuestion, _ give: @escaping @Sendable ([UInt8]) -> Void) {
+    private func answer(_ question: NodeQuestion, _ respond: @escaping @Sendable ([UInt8]) -> Void) {
         var writer = ByteWriter()
         switch question {
         case .shards:
             world.log.report { reports in
                 var writer = ByteWriter()
                 writer.write(reports)
-                give(writer.bytes)
+                respond(writer.bytes)
             }
-        case .figures: figures { give($0.encoded) }
-        case .purge(let order): world.log.purge(order) { give(Self.flag($0)) }
-        case .settled(let number): settling.look(at: shardsInOrder, number) { give(Self.flag($0)) }
-        case .archived(let page): read(page, give)
-        case .archivedByLeader(let page): readAsLeader(page, give)
-        case .feedHeads: localFeedHeads { give($0.encoded) }
-        case .feed(let query): serve(query) { give($0.encoded) }
-        case .historyEntry(let shard, let entry): readHistory(entry, of: shard, give)
+        case .figures: figures { respond($0.encoded) }
+        case .purge(let order): world.log.purge(order) { respond(Self.flag($0)) }
+        case .settled(let number): settling.look(at: shardsInOrder, number) { respond(Self.flag($0)) }
+        case .archived(let page): read(page, respond)
+        case .archivedByLeader(let page): readAsLeader(page, respond)
+        case .feedHeads: localFeedHeads { respond($0.encoded) }
+        case .feed(let query): serve(query) { respond($0.encoded) }
+        case .historyEntry(let shard, let entry): readHistory(entry, of: shard, respond)
         case .progress(let shard):
             confirm(shard) { progress in
                 var writer = ByteWriter()
                 writer.write(progress)
-                give(writer.bytes)
+                respond(writer.bytes)
             }
-        case .archiveFile(let shard, let part, let offset): read(shard, part, offset, give)
+        case .archiveFile(let shard, let part, let offset): read(shard, part, offset, respond)
         case .map(let epoch):
             let map = map
             writer.write(map.epoch > epoch ? map : nil)
-            give(writer.bytes)
+            respond(writer.bytes)
         case .transfer(let shard, let heir):
             guard shard.number < settings.map.groupCount else {
                 writer.write(false)
-                return give(writer.bytes)
+                return respond(writer.bytes)
             }
-            world.log.transfer(shard, to: heir) { give(Self.flag($0)) }
+            world.log.transfer(shard, to: heir) { respond(Self.flag($0)) }
         }
     }
 
@@ -112,7 +112,7 @@ extension ClusterNode {
         return writer.bytes
     }
 
-    /// A peer asks.
+    /// Serves a request from a peer.
     func question(_ frame: Frame, from peer: NodeID) {
         do {
             answer(try NodeQuestion(decoding: frame.payload)) { [self] bytes in

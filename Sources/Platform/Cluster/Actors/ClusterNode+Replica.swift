@@ -1,9 +1,9 @@
 public import Primitives
 
 extension ClusterNode {
-    /// An entity as this node's own replica has it: without a word to anybody, and some milliseconds old; older where the replica
-    /// has yet to catch up. For what helps a decision and needs no proof.
-    /// - Returns: nil where this node keeps no replica, or that one knows nothing of the entity.
+    /// Reads an entity from this node's own replica, without contacting another node. The state is a few milliseconds
+    /// old, or older if the replica lags. Use it only as a hint, where correctness does not depend on it.
+    /// - Returns: nil if this node has no replica, or the replica does not know the entity.
     public func replica<E: Entity>(of entity: EntityID, as type: E.Type = E.self) async -> E? {
         guard let shard = shard(settings.map.shard(of: entity)) else { return nil }
         return await withCheckedContinuation { continuation in

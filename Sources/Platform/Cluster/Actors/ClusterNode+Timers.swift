@@ -1,5 +1,6 @@
 extension ClusterNode {
-    /// Runs `body`, which moves ``NodeWorld/entityClock``, while no entity timer fires on this node. Calls are still served.
+    /// Runs `body`, which moves ``NodeWorld/entityClock``, while no entity timer fires on this node. Calls are still
+    /// served.
     ///
     /// Before it returns or throws, the shards that this node leads have fired the timers that became due.
     public func withTimersPaused(_ body: () async throws -> Void) async rethrows {

@@ -1,10 +1,10 @@
 internal import Primitives
 internal import Synchronization
 
-/// Calls of traced requests, as the node that serves them tells of them. Others pass by at the cost of one comparison.
+/// Reporting the traced calls that this node serves. An untraced call costs one comparison.
 extension ClusterNode {
-    /// `complete`, or for a traced call something that also tells of it.
-    /// - Parameter caller: the span that the call comes from.
+    /// Returns `complete`, wrapped so that it also reports the call if the call is traced.
+    /// - Parameter caller: the caller's span.
     func traced(
         _ caller: TraceContext, _ input: CommandInput, to entity: EntityID, on shard: ShardID,
         _ complete: @escaping @Sendable (Result<CallAnswer, CallError>) -> Void
@@ -25,7 +25,7 @@ extension ClusterNode {
         }
     }
 
-    /// Where the answer to a call of another node goes.
+    /// Returns the destination of the reply to another node's call.
     func slot(for frame: Frame, _ input: CommandInput, to entity: EntityID, from peer: NodeID) -> ReplySlot {
         let (request, shard) = (frame.request, frame.shard)
         guard frame.trace.isTraced else { return .remote(peer, request: request) }
@@ -35,7 +35,7 @@ extension ClusterNode {
             })
     }
 
-    /// Another number each time, never zero, and hardly one of another node.
+    /// Returns a new span id, which is never zero and is unlikely to collide with another node's.
     private func nextSpan() -> UInt64 {
         let own = StableHash.combine(world.seed, StableHash.of(id.name))
         return max(1, StableHash.combine(own, spans.wrappingAdd(1, ordering: .relaxed).newValue))

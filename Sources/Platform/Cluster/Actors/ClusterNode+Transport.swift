@@ -46,7 +46,7 @@ extension ClusterNode: TransportDelegate {
         case .reply:
             let result = ReplyPayload.decode(frame.payload)
             if case .failure(.notExecuted(.notHere)) = result, frame.shard.number < settings.map.groupCount {
-                // A refusal names who leads instead, by its number.
+                // The refusal carries the member number of the actual leader.
                 let leader = currentMap.withLock { $0.member(number: UInt32(frame.method))?.node }
                 world.log.denied(frame.shard, by: peer, leader: leader)
             }
@@ -61,12 +61,12 @@ extension ClusterNode: TransportDelegate {
             }
         case .stream where leads(frame, from: peer):
             guard let shard = shard(frame.shard), let payload = try? StreamPayload(decoding: frame.payload),
-                keeps(peer, payload.source)
+                isHost(peer, payload.source)
             else { return }
             shard.enter { $0.input { $0.receive(payload, at: $1) } }
         case .streamMark where leads(frame, from: peer):
             guard let shard = shard(frame.shard), let payload = try? MarkPayload(decoding: frame.payload),
-                keeps(peer, payload.shard)
+                isHost(peer, payload.shard)
             else { return }
             shard.enter { $0.input { $0.acknowledged(payload, at: $1) } }
         case .nodeCall, .nodeReply:
@@ -77,22 +77,22 @@ extension ClusterNode: TransportDelegate {
         }
     }
 
-    /// A node speaks only for the shards that it keeps. What it says of them is committed, and so true for ever, whether
-    /// it still leads them or not.
-    private func keeps(_ peer: NodeID, _ shard: ShardID) -> Bool {
+    /// Whether a peer hosts a shard, and may therefore send its messages. They come from committed state, so they are
+    /// valid even if the peer no longer leads the shard.
+    private func isHost(_ peer: NodeID, _ shard: ShardID) -> Bool {
         shard.number < settings.map.groupCount && currentMap.withLock { $0.hosts(peer, shard) }
     }
 
-    /// Whether this node leads the shard that something is meant for; who took it for the leader hears who is.
+    /// Whether this node leads the frame's shard. If not, it sends the current leader to the peer.
     private func leads(_ frame: Frame, from peer: NodeID) -> Bool {
         guard frame.shard.number < settings.map.groupCount else { return false }
         if leader(of: frame.shard) == id { return true }
-        // Nobody waits for this answer: it has no number.
+        // No call waits for this reply, so it has no request number.
         refuse(Frame(.call, shard: frame.shard), to: peer, .notExecuted(.notHere))
         return false
     }
 
-    /// The number of the node that leads a shard, as far as this one knows; 0 when it does not.
+    /// Returns the member number of a shard's leader, or 0 if this node does not know it.
     func leaderNumber(of shard: ShardID) -> UInt16 {
         guard shard.number < settings.map.groupCount, let leader = leader(of: shard) else { return 0 }
         return currentMap.withLock { UInt16(clamping: $0.member(leader)?.number ?? 0) }
@@ -101,9 +101,9 @@ extension ClusterNode: TransportDelegate {
     private func call(_ frame: Frame, from peer: NodeID) {
         do {
             let payload = try CallPayload(decoding: frame.payload)
-            // A list asks the shard; everything else asks an entity that must live there.
-            let isMeant = frame.method == KeyList.question || settings.map.shard(of: payload.entity) == frame.shard
-            guard let shard = shard(frame.shard), isMeant else {
+            // A list request addresses the shard. Any other call addresses an entity, which must belong to that shard.
+            let isRightShard = frame.method == KeyList.question || settings.map.shard(of: payload.entity) == frame.shard
+            guard let shard = shard(frame.shard), isRightShard else {
                 return refuse(frame, to: peer, .notExecuted(.notHere))
             }
             let input = CommandInput.bytes(method: frame.method, payload.command)

@@ -2,10 +2,12 @@ public import Membership
 public import Primitives
 internal import Synchronization
 
-/// One node of the cluster: the shards that it leads, the calls that it makes, its links. Owns no socket and no file;
-/// the world is injected, so that the simulator runs whole nodes on one thread.
+/// One node of the cluster: its shards, its outgoing calls and its links.
+///
+/// It owns no socket or file. All I/O is injected (``NodeWorld``), so that the simulator can run whole nodes on one
+/// thread.
 public final class ClusterNode: Sendable {
-    /// What a node is told at its start.
+    /// The settings with which a node starts.
     public struct Settings: Sendable {
         public var cluster: String
         public var node: NodeID
@@ -13,9 +15,9 @@ public final class ClusterNode: Sendable {
         public var table: MethodTable
         /// The recovery epoch of shards that start without a log; not 0, and never the same twice.
         public var incarnation: UInt64
-        /// Higher at each start than ever before: the node's incarnation in gossip.
+        /// The node's incarnation in gossip. It must be higher at each start than ever before.
         public var life: UInt64
-        /// What the node tells of itself.
+        /// The metadata that the node gossips about itself.
         public var metadata = MemberMetadata()
         /// The number of its data directory (``NodeProfile/disk``).
         public var disk: UInt64 = 0
@@ -25,20 +27,21 @@ public final class ClusterNode: Sendable {
         public var storedFormat = FormatVersion.oldest
         /// Durably records a newer format in the data directory. If it fails, it returns false and must end the node.
         public var storeFormat: @Sendable (FormatVersion) -> Bool = { _ in true }
-        /// The format at which this node founds a cluster, if it is newer than that of `map` and the founders support it.
+        /// The format at which this node founds a cluster, if it is newer than that of `map` and the founders support
+        /// it.
         public var foundingFormat = FormatVersion.oldest
         public var swim = SwimSettings()
-        /// Told when another node joins, is suspected, dies or leaves, as far as this one has heard.
+        /// Called when this node learns that another node has joined, is suspected, has died or has left.
         public var memberChanged: @Sendable (MemberChange) -> Void = { _ in }
-        /// What a node keeps that has been away for so long is put on others; zero: never.
+        /// How long a node may be absent before its replicas are moved to other nodes. Zero means never.
         public var replaceAfter = TimeSpan.zero
-        /// Told when this node asks for that.
+        /// Called when this node has started such a replacement.
         public var replacing: @Sendable (NodeID) -> Void = { _ in }
-        /// Told each time when the registry does not take what this node says of itself.
+        /// Called each time the registry refuses this node's profile.
         public var announceRefused: @Sendable (ClusterRefusal) -> Void = { _ in }
-        /// Entries of a shard between two comparisons of what its replicas hold.
+        /// The number of log entries between two comparisons of a shard's replicas.
         public var checkEvery: UInt64 = 4_096
-        /// Bytes after which a part of a shard's archive ends; the same on all nodes.
+        /// The size at which a part of a shard's archive is complete. It must be the same on all nodes.
         public var archivePartBytes = 256 << 10
         public var retention = ArchiveRetention()
         /// The size at which a part of a shard's event feed is complete. It must be the same on all nodes.
@@ -46,11 +49,11 @@ public final class ClusterNode: Sendable {
         /// How long the shards that this node leads retain their feed events.
         public var feedRetention = TimeSpan.seconds(7 * 86_400)
         public var history = HistorySettings()
-        /// Told when a replica of this node holds something else than its leader does: one of the two is wrong. It does
-        /// not lead then while another can.
+        /// Called when the state of a replica on this node differs from its leader's, so one of the two is wrong. The
+        /// replica then avoids leading while another one can.
         public var diverged: @Sendable (StateDivergence) -> Void = { _ in }
-        /// Told of each call that this node served for a traced request, as far as ``TraceLimit`` lets it, before the answer
-        /// leaves.
+        /// Called for each traced call that this node serves, before the reply is sent and as far as ``TraceLimit``
+        /// allows.
         public var traced: @Sendable (TracedCall) -> Void = { _ in }
         /// Always nil outside the simulator.
         public var planted: PlantedBug?
@@ -69,29 +72,29 @@ public final class ClusterNode: Sendable {
         }
     }
 
-    /// How often deadlines and stalled streams are looked at.
+    /// The interval at which deadlines and stalled streams are checked.
     static let tick = TimeSpan.milliseconds(250)
 
     public let settings: Settings
     public let world: NodeWorld
     public let events: EventHub
-    /// Who answers, in this node's view.
+    /// This node's view of which members are alive.
     public let membership: GossipDriver
     let calls: PendingCalls
     let shards: Mutex<KeptShards>
-    /// Where shards are, as far as this node has heard.
+    /// The newest shard map that this node knows.
     let currentMap: Mutex<ShardMap>
     let registry = RegistryAsking()
     let missing: Mutex<MissingNodes> = Mutex(MissingNodes())
     let port: TransportPort
     let founding: Mutex<FoundingFormat>
-    /// What becomes of calls that are not simply carried out.
+    /// Counts the calls that are not simply executed.
     let counts = CallCounts()
-    /// How much may be said of traced requests.
+    /// The rate limit for reports of traced calls.
     public let traces = TraceLimit()
-    /// Spans that this node has named.
+    /// The number of span ids that this node has generated.
     let spans = Atomic<UInt64>(0)
-    /// What archives lack is looked for and fetched, one shard after the other.
+    /// Finds and fetches missing archive files, one shard at a time.
     let mending = ArchiveMending()
     let settling = Settling()
     let cachedFeedHeads = Mutex<(heads: EventPosition, time: Instant)?>(nil)
@@ -123,7 +126,7 @@ public final class ClusterNode: Sendable {
         (0..<settings.map.shardCount).count { leader(of: ShardID($0)) == node }
     }
 
-    /// The hello of this node for one class of link.
+    /// Returns this node's handshake message for a class of link.
     public func hello(_ linkClass: LinkClass) -> Hello {
         Hello(
             cluster: settings.cluster, node: id, linkClass: linkClass, incarnation: settings.incarnation,
@@ -131,7 +134,7 @@ public final class ClusterNode: Sendable {
             shardCount: settings.map.shardCount, disk: settings.disk, formats: formats)
     }
 
-    /// Opens the shards that this node keeps. Call once, before the transport delivers.
+    /// Opens the shards that this node hosts. Call it once, before the transport delivers frames.
     public func start(transport: any Transport) {
         adopt(floor: settings.map.floor)
         port.open(transport)
@@ -153,8 +156,8 @@ public final class ClusterNode: Sendable {
         scheduleTick()
     }
 
-    /// This node is about to stop: it hands over the shards that it leads and goes on serving meanwhile. Nothing is lost
-    /// when it stops before that is done; others then elect.
+    /// Prepares to stop: transfers the leadership of this node's shards, and continues to serve meanwhile. Stopping
+    /// earlier loses nothing, because the other nodes then hold elections.
     public func drain() {
         isDraining.store(true, ordering: .relaxed)
         world.log.drain()
@@ -163,7 +166,7 @@ public final class ClusterNode: Sendable {
     /// Whether ``drain()`` has been called.
     public var drains: Bool { isDraining.load(ordering: .relaxed) }
 
-    /// Nothing leaves this node any more; what is under way fails.
+    /// Stops all sending, and fails the calls in flight.
     public func stop() {
         isStopped.store(true, ordering: .relaxed)
         world.log.stop()
@@ -199,7 +202,7 @@ public final class ClusterNode: Sendable {
 
     func shard(_ id: ShardID) -> Shard? { shards.withLock { $0[id] } }
 
-    /// The executor to prefer in tasks that call an entity of this node; nil when this node does not keep it.
+    /// Returns the executor that tasks should prefer to call an entity, or nil if this node does not host it.
     public func executor(of entity: EntityID) -> CallerExecutor? {
         shard(settings.map.shard(of: entity))?.executor.callers
     }
@@ -208,30 +211,29 @@ public final class ClusterNode: Sendable {
         port.send(frame, to: peer, on: linkClass)
     }
 
-    /// Hashes of what this node's replicas hold, to compare them with those of other nodes. Each takes the time of a
-    /// whole snapshot.
+    /// Computes a hash of each replica's state, for comparison with other nodes. Each takes as long as a full snapshot.
     public func digests(_ body: @escaping @Sendable (ShardDigest) -> Void) {
         for shard in shardsInOrder { shard.enter { if let digest = $0.digest() { body(digest) } } }
     }
 
-    /// What is committed in a shard, if this node leads it, for invariant checks. Gives at once where all loops are one, as in the
-    /// simulator.
-    /// - Parameter known: what was seen of it before; what has not changed since is taken from it.
+    /// Yields a shard's committed state for invariant checks, if this node leads it. With a single loop, as in the
+    /// simulator, `body` runs at once.
+    /// - Parameter known: an earlier inspection, whose unchanged parts are reused.
     public func inspect(
         _ id: ShardID, since known: ShardInspection?, _ body: @escaping @Sendable (ShardInspection) -> Void
     ) {
         shard(id)?.enter { if let inspection = $0.inspect(since: known) { body(inspection) } }
     }
 
-    /// The same for all shards.
+    /// Inspects all shards that this node leads.
     public func inspect(_ body: @escaping @Sendable (ShardInspection) -> Void) {
         for shard in shardsInOrder { inspect(shard.id, since: nil, body) }
     }
 }
 
-// MARK: calls
+// MARK: Calls
 extension ClusterNode {
-    /// Sends a command to an entity, wherever it lives; `complete` is called exactly once, on any loop.
+    /// Sends a command to an entity, on any node. `complete` is called exactly once, on any loop.
     public func submit(
         _ command: any EntityCommand, to entity: EntityID, context: CallContext = CallContext(),
         complete: @escaping @Sendable (Result<CallAnswer, CallError>) -> Void
@@ -243,7 +245,7 @@ extension ClusterNode {
             let isCurrent = shard.executor.loop.isCurrent
             let traced = traced(context.trace, .typed(command), to: entity, on: shardID, complete)
             let complete = isCurrent ? shard.executor.callers.counted(traced) : traced
-            // A call that waits for its loop may come too late; one that is taken up at once cannot.
+            // A call can expire while it waits for the shard's loop. One that runs at once needs no deadline.
             let deadline = isCurrent ? nil : world.clock.now + context.timeout
             return shard.enter { [clock = world.clock] shard in
                 shard.input { core, now in
@@ -270,12 +272,12 @@ extension ClusterNode {
         }
     }
 
-    /// Sends what somebody sends again or can do without.
-    private func pass(_ frame: Frame, to leader: NodeID) {
+    /// Sends a frame whose loss is harmless, because it is either retransmitted or optional.
+    private func sendBestEffort(_ frame: Frame, to leader: NodeID) {
         if !send(frame, to: leader, on: .calls) { world.log.denied(frame.shard, by: leader, leader: nil) }
     }
 
-    /// Does what a shard wants done.
+    /// Performs an effect that a shard's core has returned.
     func perform(_ effect: ShardEffect, of source: ShardID, epoch: UInt64) {
         switch effect {
         case .reply(.nobody, _): break
@@ -290,13 +292,13 @@ extension ClusterNode {
         case .archive(let part): keep(part, of: source)
         case .load(let entity, let entry, let key): load(entity, entry: entry, key: key, for: source)
         case .moved(let entity): shard(source)?.enter { $0.input { $0.serveWaiting(for: entity, at: $1) } }
-        case .goOn: comeBack(to: source) { $0.goOn() }
+        case .goOn: reenter(to: source) { $0.goOn() }
         case .goOnLater:
             guard let shard = shard(source) else { return }
             shard.executor.loop.schedule(after: .milliseconds(1)) {
                 shard.enter { $0.input { core, _ in core.goOn() } }
             }
-        case .seal: comeBack(to: source) { $0.seal() }
+        case .seal: reenter(to: source) { $0.seal() }
         case .restored(let index): events.restored(source, epoch: epoch, index: index)
         case .compared(let index, let differs):
             world.log.compared(source, differs: differs)
@@ -304,12 +306,12 @@ extension ClusterNode {
         }
     }
 
-    private func comeBack(to source: ShardID, _ body: @escaping @Sendable (ShardCore) -> Void) {
+    private func reenter(to source: ShardID, _ body: @escaping @Sendable (ShardCore) -> Void) {
         guard let shard = shard(source) else { return }
         shard.executor.loop.execute { shard.enter { $0.input { core, _ in body(core) } } }
     }
 
-    /// Answers a call of another node.
+    /// Replies to another node's call.
     func reply(_ result: Result<CallAnswer, CallError>, to peer: NodeID, request: UInt64, of source: ShardID) {
         var payload = ReplyPayload.encode(result)
         if payload.count > Frame.maximumPayload {
@@ -321,13 +323,13 @@ extension ClusterNode {
         _ = send(frame, to: peer, on: .calls)
     }
 
-    /// Messages to a shard that nobody is known to lead are dropped: streams are sent again once somebody does.
+    /// Drops the messages if the target has no known leader. The stream is retransmitted once it has one.
     private func deliver(_ payload: StreamPayload, to target: ShardID) {
         guard let leader = leader(of: target) else { return }
         if leader == id, let shard = shard(target) {
             return shard.executor.loop.execute { shard.enter { $0.input { $0.receive(payload, at: $1) } } }
         }
-        pass(Frame(.stream, shard: target, payload: payload.encoded), to: leader)
+        sendBestEffort(Frame(.stream, shard: target, payload: payload.encoded), to: leader)
     }
 
     private func deliver(_ payload: MarkPayload, to target: ShardID) {
@@ -335,7 +337,7 @@ extension ClusterNode {
         if leader == id, let shard = shard(target) {
             return shard.executor.loop.execute { shard.enter { $0.input { $0.acknowledged(payload, at: $1) } } }
         }
-        pass(Frame(.streamMark, shard: target, payload: payload.encoded), to: leader)
+        sendBestEffort(Frame(.streamMark, shard: target, payload: payload.encoded), to: leader)
     }
 
     private func deliver(_ message: Outgoing) {
@@ -347,10 +349,10 @@ extension ClusterNode {
             }
         }
         let payload = CallPayload.encode(entity: message.target, command: message.payload)
-        pass(Frame(.soft, method: message.method, shard: target, payload: payload), to: leader)
+        sendBestEffort(Frame(.soft, method: message.method, shard: target, payload: payload), to: leader)
     }
 
-    /// Another node leads these shards now, or its link is up again: what is under way to them is sent again.
+    /// Retransmits the unacknowledged messages to these shards, after their leader has changed or its link is back.
     func resumeStreams(to shards: @escaping @Sendable (ShardID) -> Bool) {
         for shard in shardsInOrder { shard.enter { $0.input { $0.resume(shards, at: $1) } } }
     }

@@ -1,7 +1,7 @@
 internal import Synchronization
 internal import Primitives
 
-/// What runs the jobs of a ``JobQueue``, each in the form that its kind of executor asks for.
+/// Runs the jobs of a ``JobQueue`` in the way that its kind of executor requires.
 protocol JobRunning: AnyObject, Sendable {
     func run(_ job: UnownedJob)
 }
@@ -10,13 +10,13 @@ protocol JobRunning: AnyObject, Sendable {
 ///
 /// A drain is bounded and yields by a short delay: a loop that only runs its own jobs would never poll its sockets.
 final class JobQueue: Sendable {
-    /// Jobs run before the loop gets to its sockets again.
+    /// The number of jobs to run before yielding to the loop's sockets.
     private static let drainLimit = 256
     static let yield = TimeSpan.microseconds(20)
 
     private struct Jobs {
         var waiting: [UnownedJob] = []
-        /// An empty array that keeps its room, so that a batch allocates nothing.
+        /// An empty array that retains its capacity, so that a batch allocates nothing.
         var spare: [UnownedJob] = []
         var isDraining = false
     }
@@ -36,19 +36,19 @@ final class JobQueue: Sendable {
         if starts { loop.execute { self.drain(for: runner) } }
     }
 
-    /// Runs what waits and what that brings, up to the limit; the rest after a short delay.
+    /// Runs the waiting jobs and those that they enqueue, up to the limit. The rest run after a short delay.
     private func drain(for runner: any JobRunning) {
         var done = 0
         var batch: [UnownedJob] = []
         jobs.withLock { jobs in swap(&batch, &jobs.spare) }
         while done < Self.drainLimit {
-            let goesOn = jobs.withLock { jobs in
+            let hasJobs = jobs.withLock { jobs in
                 swap(&batch, &jobs.waiting)
                 jobs.isDraining = !batch.isEmpty
                 if batch.isEmpty { swap(&batch, &jobs.spare) }
                 return jobs.isDraining
             }
-            guard goesOn else { return }
+            guard hasJobs else { return }
             for job in batch { runner.run(job) }
             done += batch.count
             batch.removeAll(keepingCapacity: true)

@@ -1,14 +1,14 @@
 internal import Primitives
 
-/// The shards that a node keeps.
+/// The shards that a node hosts.
 struct KeptShards {
     private var byNumber: [Shard?]
-    /// Kept ready, since every tick goes through them.
+    /// Cached, because every tick iterates over them.
     private(set) var inOrder: [Shard] = []
 
     init(groupCount: Int) { byNumber = [Shard?](repeating: nil, count: groupCount) }
 
-    /// Nil for a shard that is not kept, and for a number that no group has.
+    /// Nil for a shard that is not hosted here, and for an unknown group number.
     subscript(id: ShardID) -> Shard? {
         get { id.number < byNumber.count ? byNumber[Int(id.number)] : nil }
         set {

@@ -1,34 +1,34 @@
 internal import Primitives
 internal import Synchronization
 
-/// What was on the way between shards at a moment, until all of it has arrived.
+/// Tracks the messages that were in flight between shards at one moment, until all have arrived.
 final class Settling: Sendable {
     private struct State {
         var number: UInt64 = 0
-        /// Where the streams of each shard ended when it was first looked at.
+        /// The end of each shard's outgoing streams at the first check.
         var ends: [ShardID: [ShardID: UInt64]] = [:]
     }
 
     private let state = Mutex(State())
 
-    /// - Parameter give: told whether all has arrived that was on the way when this number was first asked about; called once,
-    ///   on any loop.
-    func look(at shards: [Shard], _ number: UInt64, _ give: @escaping @Sendable (Bool) -> Void) {
+    /// - Parameter complete: receives whether all messages have arrived that were in flight at the first check with
+    ///   this number. It is called once, on any loop.
+    func look(at shards: [Shard], _ number: UInt64, _ complete: @escaping @Sendable (Bool) -> Void) {
         state.withLock { if $0.number != number { $0 = State(number: number) } }
-        look(at: shards[...], give)
+        look(at: shards[...], complete)
     }
 
-    private func look(at shards: ArraySlice<Shard>, _ give: @escaping @Sendable (Bool) -> Void) {
-        guard let shard = shards.first else { return give(true) }
+    private func look(at shards: ArraySlice<Shard>, _ complete: @escaping @Sendable (Bool) -> Void) {
+        guard let shard = shards.first else { return complete(true) }
         shard.enter { [self] shard in
             let earlier = state.withLock { $0.ends[shard.id] }
             let streams = shard.streams(since: earlier)
             if let streams, earlier == nil { state.withLock { $0.ends[shard.id] = streams.ends } }
             guard streams?.haveArrived ?? true else {
-                // The others are to begin now, too.
-                return look(at: shards.dropFirst()) { _ in give(false) }
+                // Visit the other shards anyway, so that they record their stream ends now.
+                return look(at: shards.dropFirst()) { _ in complete(false) }
             }
-            look(at: shards.dropFirst(), give)
+            look(at: shards.dropFirst(), complete)
         }
     }
 }

@@ -1,19 +1,20 @@
 internal import NodeLog
 internal import Primitives
 
-/// The shell around one ``ShardCore``: brings inputs to it on its loop and does what it wants done.
+/// The actor around one ``ShardCore``. It passes inputs to the core on the shard's loop, and performs the effects that
+/// the core returns.
 actor Shard {
     nonisolated let id: ShardID
     nonisolated let executor: ShardExecutor
     nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
 
-    /// Owns this shard. A timer or a word of the log may come when the node is already gone: then nothing is left to do.
+    /// The owner of this shard. A timer or log event that arrives after the node is gone is ignored.
     private weak let node: ClusterNode?
     private let clock: any NodeClock
     private var core: ShardCore?
-    /// When the loop will wake it, the last first: after a near time a later one is not asked for again.
+    /// The scheduled wake-ups, latest first. None is added while an earlier one is scheduled.
     private var wakes: [Instant] = []
-    /// A clock that is set anew makes no timer later than this.
+    /// Bounds how late a timer fires after the clock has been set.
     private static let longestSleep = TimeSpan.seconds(10)
     /// Batches of timers that ``resumeTimers()`` fires at once; the loop fires the rest.
     private static let catchUpRounds = 1_000
@@ -35,7 +36,7 @@ actor Shard {
         executor.loop.execute { self.enter(body) }
     }
 
-    /// Opens the shard; its log says what is committed, and when it leads.
+    /// Opens the shard. Its log then reports committed records and changes of leadership.
     func open(_ settings: ShardCore.Settings, log: any ShardLog, seed: UInt64) {
         let id = id
         core = ShardCore(
@@ -44,13 +45,13 @@ actor Shard {
                 append: { log.append($0, to: id, term: $1, isAwaited: $2) },
                 confirm: { log.confirm($0, of: id, term: $1) },
                 snapshot: { log.snapshot($0, of: id, through: $1) }))
-        log.open(id) { [weak self] event in self?.enter { $0.hear(event) } }
+        log.open(id) { [weak self] event in self?.enter { $0.handle(event) } }
     }
 
-    /// This node keeps the shard no more; who waits for it is told so.
+    /// Closes the shard because this node no longer hosts it. Waiting callers receive an error.
     func close() { input { core, _ in core.close() } }
 
-    private func hear(_ event: ShardLogEvent) {
+    private func handle(_ event: ShardLogEvent) {
         input { core, now in
             do { try core.take(event, at: now) } catch {
                 preconditionFailure(
@@ -59,16 +60,17 @@ actor Shard {
         }
     }
 
-    /// One input for the core, then everything that follows from it.
-    func input(_ give: (ShardCore, Instant) -> Void) {
+    /// Passes one input to the core, then performs all resulting effects.
+    func input(_ feed: (ShardCore, Instant) -> Void) {
         guard let core, let node else { return }
         let now = clock.now
-        // Before the input, which may need the new format, and after it, since it may have made this replica the leader.
+        // Adopt the format before the input, which may need it, and again afterwards, because the input may have made
+        // this replica the leader.
         let format = node.format
         core.adopt(format, at: now)
-        give(core, now)
+        feed(core, now)
         core.adopt(format, at: now)
-        // What is done may bring a further input: its effects follow after these, in order.
+        // An effect can cause a nested input. The outer call performs its effects after the current ones, in order.
         if isPerforming { return }
         isPerforming = true
         while !core.effects.isEmpty {
@@ -80,8 +82,8 @@ actor Shard {
         scheduleWake(core, at: now)
     }
 
-    /// Only a leader decides what is due: a follower's timers may be long past, and it would be woken for nothing all the
-    /// time. One that becomes leader comes by here too.
+    /// Only a leader fires timers. A follower's timers may be long overdue, and would wake it constantly for nothing. A
+    /// new leader also passes through here.
     private func scheduleWake(_ core: ShardCore, at now: Instant) {
         guard core.isLeading, let next = core.nextDue else { return }
         let due = min(next, now + Self.longestSleep)
@@ -112,21 +114,24 @@ actor Shard {
         }
     }
 
-    /// Where the streams to other shards end, and whether they have brought all up to `earlier`; nil unless it leads.
+    /// Returns the end of each outgoing stream, and whether all messages up to `earlier` have been delivered. Returns
+    /// nil unless this replica leads.
     func streams(since earlier: [ShardID: UInt64]?) -> (ends: [ShardID: UInt64], haveArrived: Bool)? {
         guard let core, core.isLeading else { return nil }
         let streams = core.state.streams
         return (streams.ends, earlier.map(streams.hasForgotten) ?? false)
     }
 
-    /// What is committed of an entity here, whether this replica leads or not.
+    /// Returns an entity's committed state on this replica, whether or not it leads.
     func committed(_ entity: EntityID) -> (any Entity)? { core?.committed(entity) }
 
-    /// What an entity has put aside and no file holds yet, and which parts files hold; nil before it is open.
+    /// Returns an entity's archived entries that are not yet in a file, and the parts that are in files. Returns nil
+    /// before the shard is open.
     func archived(_ page: ArchivePage) -> (entries: [ArchivedEntry], parts: Range<UInt64>)? {
         guard let core else { return nil }
         let archive = core.state.archive
-        // Those that reach to the end: a snapshot may have come since, and it brings its files.
+        // Use only the consecutive parts at the end: a snapshot may have been installed since, and it brings its own
+        // files.
         let unwritten = core.unwritten.filter { $0.series == .entities }
         let parts = zip(unwritten.reversed(), archive.parts.reversed()).prefix { $0.0.number == $0.1 }.map(\.0)
         let entries = parts.flatMap { $0.entries(of: page.entity, before: page.before) }
@@ -136,12 +141,12 @@ actor Shard {
         )
     }
 
-    /// A part has ended, and is being written.
+    /// Records that a completed part is being written.
     func leaves(_ part: ArchivePart) { core?.unwritten.append(part) }
 
     func unwrittenPart(_ number: UInt64) -> ArchivePart? { core?.unwritten.first { $0.number == number } }
 
-    /// Files hold this part, and those before it in its series.
+    /// Records that this part, and the earlier ones of its series, are in files.
     func isWritten(_ part: UInt64) {
         core?.unwritten.removeAll { $0.series == ArchiveSeries(part: part) && $0.number <= part }
     }
@@ -162,10 +167,10 @@ actor Shard {
         core?.lookUp(query, at: clock.now) ?? .reply(.unavailable)
     }
 
-    /// A hash of what is committed here, whether it leads or not.
+    /// Returns a hash of this replica's committed state, whether or not it leads.
     func digest() -> ShardDigest? { core?.digest }
 
-    /// What is committed here, for invariant checks; nil unless it leads.
+    /// Returns the committed state for invariant checks, or nil unless this replica leads.
     func inspect(since known: ShardInspection?) -> ShardInspection? {
         guard let core, core.isLeading else { return nil }
         return core.inspection(since: known)

@@ -2,10 +2,10 @@ internal import Synchronization
 
 /// The executor of the ``Shard`` actor, on one of the node's loops.
 final class ShardExecutor: SerialExecutor, JobRunning {
-    /// For tasks that call what this shard keeps.
+    /// The executor for tasks that call this shard's entities.
     let callers: CallerExecutor
     private let jobs: JobQueue
-    /// How deep the loop is inside this shard's work; written on the loop only.
+    /// The nesting depth of this shard's work on the loop. Written only on the loop.
     private let entered = Atomic<Int>(0)
 
     let loop: any EntityLoop
@@ -24,7 +24,7 @@ final class ShardExecutor: SerialExecutor, JobRunning {
         deepen(by: -1)
     }
 
-    /// Begins a piece of this shard's work that is not a job; false, and nothing begun, off the loop.
+    /// Enters the shard's isolation outside a job. Off the loop, it does nothing and returns false.
     func enters() -> Bool {
         guard loop.isCurrent else { return false }
         deepen(by: 1)
@@ -33,12 +33,12 @@ final class ShardExecutor: SerialExecutor, JobRunning {
 
     func leaves() { deepen(by: -1) }
 
-    /// With one writer, no locked addition is needed.
+    /// There is only one writer, so the addition need not be atomic.
     private func deepen(by step: Int) { entered.store(entered.load(ordering: .relaxed) + step, ordering: .relaxed) }
 
     func asUnownedSerialExecutor() -> UnownedSerialExecutor { UnownedSerialExecutor(ordinary: self) }
 
-    /// Answers for the shard, not for its loop, which runs many shards.
+    /// Checks for this shard, not just for its loop, which runs many shards.
     func isIsolatingCurrentContext() -> Bool? { loop.isCurrent && entered.load(ordering: .relaxed) > 0 }
 
     func checkIsolated() {

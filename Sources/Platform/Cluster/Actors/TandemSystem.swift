@@ -79,7 +79,7 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
         throw CallError.malformed("a distributed method returns a reply")
     }
 
-    /// One call with its tries (``CallTries``).
+    /// Makes one call, with retries (``CallTries``).
     func perform<Res: EntityMessage>(
         _ command: any EntityCommand, on entity: EntityID, returning: Res.Type
     ) async throws -> Res {

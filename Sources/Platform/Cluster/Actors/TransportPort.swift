@@ -1,7 +1,7 @@
 internal import Primitives
 internal import Synchronization
 
-/// Where a node's frames leave: closed until its transport is there, and again when the node has stopped.
+/// The outlet for a node's frames. It is closed before the transport is set, and after the node has stopped.
 final class TransportPort: Sendable {
     private let transport: Mutex<(any Transport)?> = Mutex(nil)
     /// Stamped on every frame, so that the receiver switches to a format before it handles anything written in it.
@@ -13,7 +13,7 @@ final class TransportPort: Sendable {
     func close() { transport.withLock { $0 = nil } }
 
     func follow(_ members: [ClusterMember]) { transport.withLock { $0 }?.follow(members) }
-    /// What happened to the links; nothing before the transport is there, and when the node has stopped.
+    /// The links' metrics; empty while the port is closed.
     var figures: LinkFigures { transport.withLock { $0 }?.linkFigures ?? LinkFigures() }
 
     /// - Returns: false when nothing was sent.

@@ -1,16 +1,16 @@
 public import Primitives
 
-/// Why a call has no reply. Each case says whether anything may have changed.
+/// The reason why a call has no reply. Each case states whether anything may have changed.
 public enum CallError: Error, Sendable, Equatable, CustomStringConvertible {
     /// Nothing was done and nothing changed: try again later.
     case notExecuted(NotExecuted)
-    /// It may have happened. Ask again with the same key, or read the state.
+    /// The command may have been executed. Retry with the same key, or read the state.
     case outcomeUnknown(String)
     /// The idempotency key was used for another request; nothing changed.
     case keyReused
-    /// What the command would log does not fit a record; nothing changed, and trying again does not help.
+    /// The command's events do not fit in a log record. Nothing changed, and a retry does not help.
     case tooLarge(bytes: UInt64)
-    /// The two ends do not speak the same language; nothing changed.
+    /// The receiver cannot decode the call, or the caller its reply; nothing changed.
     case malformed(String)
 
     public enum NotExecuted: UInt8, Sendable, CustomStringConvertible {
@@ -43,7 +43,7 @@ public enum CallError: Error, Sendable, Equatable, CustomStringConvertible {
     }
 }
 
-/// Makes a repeated request from outside have one effect and one answer.
+/// An idempotency key: a repeated external request has one effect and gets the same reply.
 public struct RequestKey: Sendable, Hashable, WireValue {
     /// Principal, method, path and the client's key.
     public let scope: String
@@ -66,7 +66,7 @@ public struct RequestKey: Sendable, Hashable, WireValue {
     }
 }
 
-/// What travels with a call beside its command.
+/// The metadata that accompanies a call's command.
 public struct CallContext: Sendable {
     public var key: RequestKey?
     /// How long the caller waits, retries included.
@@ -83,19 +83,19 @@ public struct CallContext: Sendable {
     @TaskLocal public static var current = CallContext()
 }
 
-/// A command on its way to its entity: still typed on this node, bytes from another.
+/// A command for an entity: typed if it comes from this node, encoded if it comes from another.
 public enum CommandInput: Sendable {
     case typed(any EntityCommand)
     case bytes(method: UInt16, [UInt8])
 }
 
-/// The answer to a call: typed when it was decided on this node, bytes from another.
+/// The reply to a call: typed if it was decided on this node, encoded if it comes from another.
 public enum CallAnswer: Sendable {
     case typed(any EntityMessage)
     case bytes([UInt8])
 }
 
-/// Where the answer to a call goes.
+/// The destination of a call's reply.
 public enum ReplySlot: Sendable {
     case nobody
     case local(@Sendable (Result<CallAnswer, CallError>) -> Void)

@@ -1,10 +1,10 @@
 package import Primitives
 
-/// The tries of one call: which failure is tried again, for how long, and what the caller is told in the end.
+/// The retry policy of one call: which failures are retried, for how long, and which error the caller finally gets.
 ///
-/// What was certainly not executed is tried again for ``TandemSystem/holdTime``; an unknown outcome only where a
-/// repetition is harmless, until the caller's patience ends. Once the outcome of one try is unknown, so is that of the
-/// call, whatever becomes of later tries, until one of them has a reply.
+/// A call that was certainly not executed is retried for ``TandemSystem/holdTime``. After an unknown outcome, a call is
+/// retried only if repeating it is harmless, and until the caller's timeout. Once one attempt has an unknown outcome,
+/// so has the call, until a later attempt gets a reply.
 package struct CallTries: Sendable {
     package enum Next: Sendable, Equatable {
         case again(after: TimeSpan)
@@ -14,7 +14,7 @@ package struct CallTries: Sendable {
     private static let firstPause = TimeSpan.milliseconds(20)
     private static let longestPause = TimeSpan.milliseconds(200)
 
-    /// Until when the caller waits, whatever the tries have taken.
+    /// The caller's deadline, which covers all attempts.
     private let end: Instant
     private let mayRepeat: Bool
     private var pause = Self.firstPause
@@ -22,8 +22,8 @@ package struct CallTries: Sendable {
     private var unknown: CallError?
 
     /// - Parameters:
-    ///   - end: when the caller's patience ends, which began with the first try.
-    ///   - mayRepeat: twice is as once, or it carries a key.
+    ///   - end: the caller's deadline, counted from the first attempt.
+    ///   - mayRepeat: whether the command is idempotent or has an idempotency key.
     package init(until end: Instant, mayRepeat: Bool) {
         self.end = end
         self.mayRepeat = mayRepeat

@@ -2,9 +2,9 @@ public import Primitives
 
 /// The keys of one kind of entity that live on a shard, in byte order.
 public struct KeyList: EntityMessage, Equatable {
-    /// The number of this question in the wire protocol. It asks a shard, not an entity.
+    /// The method number of a list request in the wire protocol. The request addresses a shard, not an entity.
     static let question: UInt16 = 0xFFFF
-    /// Keys in one answer.
+    /// The maximum number of keys in one reply.
     public static let limit = 1_000
 
     /// A node of format 23 sends only the limit. It ignores a query that it receives, and returns all keys.
@@ -38,7 +38,7 @@ public struct KeyList: EntityMessage, Equatable {
     public func encode(into writer: inout ByteWriter) { writer.write(keys) }
     public init(from reader: inout ByteReader) throws(WireError) { keys = try reader.readList(limit: Self.limit) }
 
-    /// The first keys behind `after`.
+    /// Returns the first keys after `after`.
     static func select(from keys: some Sequence<EntityID>, kind: EntityKind, after: String, limit: Int) -> KeyList {
         var first: [String] = []
         for id in keys where id.kind == kind && id.key > after {
@@ -51,9 +51,9 @@ public struct KeyList: EntityMessage, Equatable {
 }
 
 extension ClusterNode {
-    /// The first keys of a kind behind `after`, over all shards: scatter, then merge in byte order.
+    /// Returns the first keys of a kind after `after`, over all shards: scatter, then merge in byte order.
     /// - Parameter query: narrows the result, which can still contain keys that do not match.
-    /// - Throws: ``CallError`` when a shard does not answer; nothing changed.
+    /// - Throws: ``CallError`` when a shard does not reply; nothing changed.
     public func keys(
         of kind: EntityKind, matching query: IndexQuery = IndexQuery(), after: String, limit: Int
     ) async throws -> [String] {

@@ -1,26 +1,27 @@
 internal import Primitives
 
-/// A question of one node to another, apart from those to entities; the payload of a `nodeCall` frame on a link of class
-/// calls. The answer is a `reply` frame.
+/// A request that addresses a node rather than an entity. It is the payload of a `nodeCall` frame on the `calls` link,
+/// and the response is a `reply` frame.
 enum NodeQuestion: WireValue, Equatable {
-    /// What the node knows of its replicas: a list of ``ShardReport``.
+    /// The status of the node's replicas: a list of ``ShardReport``.
     case shards
-    /// Hand a shard over; the answer is a flag, whether that has begun.
+    /// Transfers a shard's leadership. The reply is a flag: whether the transfer has started.
     case transfer(ShardID, to: NodeID)
-    /// The map that the node follows, if it is newer than this epoch: an optional ``ShardMap``.
+    /// The node's shard map, if it is newer than this epoch: an optional ``ShardMap``.
     case map(since: UInt64)
-    /// What the node tells of itself in figures: ``NodeFigures``.
+    /// The node's metrics: ``NodeFigures``.
     case figures
-    /// A page of what an entity has put aside: an optional list of ``ArchivedEntry``, nil where another replica is to be
-    /// asked.
+    /// A page of an entity's archive: an optional list of ``ArchivedEntry``. Nil means that the caller should try
+    /// another replica.
     case archived(ArchivePage)
     /// A piece of the archive file that holds a part: an optional ``ArchivePiece``.
     case archiveFile(ShardID, part: UInt64, offset: UInt64)
-    /// Remove what the disk holds beside the present state; the answer is a flag, whether that is done.
+    /// Deletes everything on disk except the current state. The reply is a flag: whether the purge is complete.
     case purge(PurgeOrder)
-    /// Whether all that was on the way between shards when this number was first asked about has arrived: a flag.
+    /// Whether all messages have arrived that were in flight between shards at the first request with this number: a
+    /// flag.
     case settled(UInt64)
-    /// How far the streams of a shard are: an optional ``StreamProgress``, nil unless the node is confirmed to lead it.
+    /// The progress of a shard's streams: an optional ``StreamProgress``, nil unless the node is confirmed to lead it.
     case progress(ShardID)
     /// As `archived`, and nil unless the node is confirmed to lead the shard.
     case archivedByLeader(ArchivePage)

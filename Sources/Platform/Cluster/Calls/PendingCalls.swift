@@ -1,12 +1,12 @@
 internal import Primitives
 internal import Synchronization
 
-/// Calls to other nodes that wait for their reply. Bounded per peer; ends each call exactly once.
+/// The calls to other nodes that await a reply. Their number is bounded for each peer, and each completes exactly once.
 ///
-/// Numbers of calls begin somewhere else in each life of a node: a peer may hold a reply back until after a restart, and
-/// it must not answer another call.
+/// Request numbers start at a different value after each restart. A peer's delayed reply can arrive after the restart,
+/// and must not match a new call.
 final class PendingCalls: Sendable {
-    /// Calls under way to one peer: beyond it nothing is sent (its credit window).
+    /// The credit window: the maximum number of calls in flight to one peer. Further calls are not sent.
     static let windowPerPeer = 8_192
 
     struct Call: Sendable {
@@ -32,10 +32,10 @@ final class PendingCalls: Sendable {
 
     private let state: Mutex<State>
 
-    /// - Parameter first: the number of the first call; another in each life.
+    /// - Parameter first: the number of the first call. It must differ after each restart.
     init(from first: UInt64) { state = Mutex(State(next: first)) }
 
-    /// A number for the call, or nil when the peer's window is full.
+    /// Registers the call and returns its request number, or nil if the peer's window is full.
     func begin(_ call: Call) -> UInt64? {
         state.withLock { state in
             guard state.perPeer[call.peer, default: 0] < Self.windowPerPeer else {
@@ -50,12 +50,12 @@ final class PendingCalls: Sendable {
         }
     }
 
-    /// - Parameter peer: who answers; an answer of anybody but the one who was asked is ignored.
+    /// - Parameter peer: the sender of the reply. A reply from any node but the one that was called is ignored.
     func end(_ request: UInt64, _ result: Result<CallAnswer, CallError>, from peer: NodeID? = nil) {
         state.withLock { $0.remove(request, of: peer) }?.complete(result)
     }
 
-    /// The link is gone: what was sent may have happened.
+    /// Fails the calls to a peer whose link is down. They may have been executed.
     func fail(peer: NodeID) {
         let lost = state.withLock { state in
             let requests = state.calls.filter { $0.value.peer == peer }.map(\.key).sorted()
@@ -75,7 +75,7 @@ final class PendingCalls: Sendable {
 
     var count: Int { state.withLock { $0.calls.count } }
 
-    /// What was counted here, in the figures of the node.
+    /// Copies the counters into the node's metrics.
     func tell(_ figures: inout CallFigures) {
         let (underWay, windowsFull, unanswered) = state.withLock { ($0.calls.count, $0.windowsFull, $0.unanswered) }
         figures.underWay = UInt64(underWay)

@@ -1,10 +1,10 @@
 internal import Primitives
 
-/// How far the committed streams of one shard are.
+/// The positions of one shard's committed streams.
 struct StreamProgress: Sendable, WireValue {
-    /// The last message to each shard.
+    /// The number of the last message to each shard.
     let ends: [ShardID: UInt64]
-    /// The last message that was taken in from each shard.
+    /// The number of the last message received from each shard.
     private let marks: [ShardID: UInt64]
     /// The recovery epochs that these numbers belong to, the shard's own among them.
     private let epochs: [ShardID: UInt64]
@@ -14,7 +14,8 @@ struct StreamProgress: Sendable, WireValue {
         epochs = state.streams.epochs.merging([shard: state.epoch]) { $1 }
     }
 
-    /// The last message that was taken in from the log that `source` has according to its own progress; 0 for none.
+    /// Returns the last message received from `source` in the epoch that `theirs` reports for it, or 0 if there is
+    /// none.
     func mark(of source: ShardID, whichSays theirs: StreamProgress) -> UInt64 {
         epochs[source] == theirs.epochs[source] ? marks[source] ?? 0 : 0
     }

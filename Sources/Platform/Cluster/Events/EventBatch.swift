@@ -1,6 +1,6 @@
 public import Primitives
 
-/// The committed notices of one log index of one shard.
+/// The published events of one committed log entry of one shard.
 public struct EventBatch: Sendable, Equatable, WireValue {
     static let noticeLimit = 100_000
 
@@ -21,7 +21,7 @@ public struct EventBatch: Sendable, Equatable, WireValue {
         writer.write(notices)
     }
 
-    /// Encodes the notices that may be retained, as a list. Returns no bytes if there are none.
+    /// Encodes the events that may be retained, as a list. Returns no bytes if there are none.
     static func encodeRetained(_ notices: [Notice]) -> [UInt8] {
         let count = notices.count { $0.audience == .topic }
         guard count > 0 else { return [] }
@@ -31,7 +31,7 @@ public struct EventBatch: Sendable, Equatable, WireValue {
         return writer.bytes
     }
 
-    /// What stands before the list of notices.
+    /// Writes the fields that precede the list of events.
     static func writeHead(_ shard: ShardID, _ epoch: UInt64, _ index: UInt64, into writer: inout ByteWriter) {
         writer.write(shard.number)
         writer.write(epoch)
@@ -46,7 +46,7 @@ public struct EventBatch: Sendable, Equatable, WireValue {
     }
 }
 
-/// Where a reader stands in the logs of several shards: the opaque id of an event.
+/// A reader's position in the logs of several shards. It also serves as the opaque id of an event.
 public struct EventPosition: Sendable, Equatable, WireValue {
     public struct Place: Sendable, Equatable {
         public var epoch: UInt64
@@ -64,17 +64,18 @@ public struct EventPosition: Sendable, Equatable, WireValue {
 
     public var text: String { Base64URL.encode(encoded) }
 
-    /// Whether the reader is at this index of this log, or beyond it. Epochs have no order: of another log it has read nothing.
+    /// Whether the reader is at or beyond this index of this log. Epochs are unordered, so a position in another epoch
+    /// covers nothing.
     public func covers(_ shard: ShardID, epoch: UInt64, index: UInt64) -> Bool {
         places[shard].map { $0.epoch == epoch && $0.index >= index } ?? false
     }
 
-    /// Whether `other` has a place in this shard that this position does not cover.
+    /// Whether `other` has a position in this shard that this one does not cover.
     public func isBehind(_ other: EventPosition, in shard: ShardID) -> Bool {
         other.places[shard].map { !covers(shard, epoch: $0.epoch, index: $0.index) } ?? false
     }
 
-    /// Adopts each place of `other` that this position does not cover.
+    /// Adopts each shard's position from `other`, unless this position covers it already.
     public mutating func advance(to other: EventPosition) {
         for (shard, place) in other.places where !covers(shard, epoch: place.epoch, index: place.index) {
             places[shard] = place

@@ -1,36 +1,38 @@
 public import Primitives
 internal import Synchronization
 
-/// The committed notices of the whole cluster as this node knows them, with a bounded history for readers that return.
+/// This node's view of the whole cluster's published events, with a bounded history for readers that reconnect.
 ///
-/// Every shard that this node keeps publishes here, whether it leads it or not; of the others the node is fed over the
-/// bulk link. So any node serves any topic from any position that is still kept.
+/// Every shard that this node hosts publishes here, whether or not the node leads it. Peers send the events of the
+/// other shards over the bulk link. Any node can therefore serve any topic, from any position that is still retained.
 public final class EventHub: Sendable {
-    /// Batches kept per shard; an older position gets a reset.
+    /// The number of batches retained for each shard. An older position gets a reset.
     public static let historyLimit = 4_096
-    /// Bytes of notices kept per shard, whatever their number; one batch may exceed it.
+    /// The bytes of events retained for each shard, whatever their number. A single batch may exceed it.
     public static let historyBytes = 1 << 20
-    /// Batches of a shard that a node is told first which knows nothing of it, as after its start: all that are kept would
-    /// keep both sides busy for seconds. An older position gets a reset there.
+    /// The number of batches sent to a node that has no position in a shard, as after a restart. Sending the whole
+    /// history would occupy both nodes for seconds. An older position gets a reset on that node.
     public static let firstFeed = 512
-    /// Batches waiting for one reader; a slower one is cut off and must resume.
+    /// The maximum number of batches waiting for one reader. A slower reader is disconnected and must resume.
     public static let readerLimit = 4_096
-    /// Batches behind a gap before what is missing is asked for again.
-    private static let askAgain = 256
+    /// The number of batches received after a gap before the missing ones are requested again.
+    private static let resubscribeAfter = 256
 
-    /// What a reader gets.
+    /// An item delivered to a reader.
     public enum Item: Sendable {
         case batch(EventBatch, EventPosition)
-        /// The asked position is no longer kept (or its log is gone): read the current state, then go on from here.
+        /// The requested position is no longer retained, or its log is gone. Read the current state, then continue from
+        /// this position.
         case reset(EventPosition)
     }
 
-    /// A batch in the history: the notices that anybody may read, as bytes, which take a fraction of the room.
-    private struct Kept {
+    /// A batch in the history. It has only the events for the topic's audience, encoded because that takes far less
+    /// memory.
+    private struct RetainedBatch {
         let index: UInt64
         let notices: [UInt8]
 
-        /// As ``EventBatch`` has it, without a look at the notices.
+        /// Returns the encoding of an ``EventBatch``, without decoding the events.
         func encoded(of shard: ShardID, _ epoch: UInt64) -> [UInt8] {
             var writer = ByteWriter(reserving: 32 + notices.count)
             EventBatch.writeHead(shard, epoch, index, into: &writer)
@@ -46,12 +48,12 @@ public final class EventHub: Sendable {
         }
     }
 
-    private struct Line {
+    private struct ShardEvents {
         var epoch: UInt64 = 0
         var last: UInt64 = 0
-        /// Everything up to here has been let go.
+        /// The batches up to this index have been dropped.
         var dropped: UInt64 = 0
-        private var history: ArraySlice<Kept> = []
+        private var history: ArraySlice<RetainedBatch> = []
         private var bytes = 0
 
         init(epoch: UInt64 = 0, last: UInt64 = 0, dropped: UInt64 = 0) {
@@ -60,13 +62,14 @@ public final class EventHub: Sendable {
             self.dropped = dropped
         }
 
-        /// What is kept of this line behind an index.
+        /// Returns the retained batches after an index.
         func batches(after index: UInt64, of shard: ShardID) -> [EventBatch] {
             history.filter { $0.index > index }.map { $0.batch(of: shard, epoch) }
         }
 
-        /// What is kept behind an index, or the newest where none is known, and what is not told before it.
-        func news(after index: UInt64?) -> (kept: ArraySlice<Kept>, dropped: UInt64) {
+        /// Returns the retained batches after an index, or the newest ones if it is nil, and the index up to which
+        /// batches are omitted.
+        func news(after index: UInt64?) -> (kept: ArraySlice<RetainedBatch>, dropped: UInt64) {
             guard let index else {
                 let newest = history.suffix(EventHub.firstFeed)
                 let left = newest.startIndex - history.startIndex
@@ -75,12 +78,12 @@ public final class EventHub: Sendable {
             return (history[(history.firstIndex { $0.index > index } ?? history.endIndex)...], dropped)
         }
 
-        /// False for what is known already. In its place, since a copy would copy the history.
+        /// Appends a batch, or returns false if it is a duplicate. Mutates in place, to avoid copying the history.
         mutating func keep(_ batch: EventBatch, retained: [UInt8]) -> Bool {
-            if epoch != batch.epoch { self = Line(epoch: batch.epoch) }
+            if epoch != batch.epoch { self = ShardEvents(epoch: batch.epoch) }
             guard batch.index > last else { return false }
             last = batch.index
-            let kept = Kept(index: batch.index, notices: retained)
+            let kept = RetainedBatch(index: batch.index, notices: retained)
             history.append(kept)
             bytes += kept.notices.count
             while history.count > EventHub.historyLimit || bytes > EventHub.historyBytes && history.count > 1 {
@@ -92,21 +95,22 @@ public final class EventHub: Sendable {
         }
     }
 
-    /// What is missing behind an index was asked for: one question, and another after many batches that still show it.
+    /// A gap after an index. The missing batches are requested once, and again if many later batches still show the
+    /// gap.
     private struct Gap {
         let after: UInt64
         var seen = 0
     }
 
     private struct State {
-        var lines: [ShardID: Line] = [:]
-        /// In order.
+        var lines: [ShardID: ShardEvents] = [:]
+        /// The subscribed peers, sorted.
         var fed: [NodeID] = []
         var gaps: [ShardID: Gap] = [:]
         var readers = EventReaders()
 
-        /// What is known of these shards, or of all, in their order.
-        func lines(of shards: Set<ShardID>?) -> [(ShardID, Line)] {
+        /// Returns the histories of these shards, or of all shards, in shard order.
+        func lines(of shards: Set<ShardID>?) -> [(ShardID, ShardEvents)] {
             guard let shards else { return lines.sorted { $0.key < $1.key }.map { ($0.key, $0.value) } }
             return shards.sorted().compactMap { shard in lines[shard].map { (shard, $0) } }
         }
@@ -121,7 +125,7 @@ public final class EventHub: Sendable {
         place = Mutex(map)
     }
 
-    /// Who tells this node of a shard that it does not keep.
+    /// Returns the peer that sends this node the events of a shard that it does not host.
     private func feeder(of shard: ShardID) -> NodeID? {
         place.withLock { $0.hosts(node, shard) ? nil : $0.preferredLeader(of: shard) }
     }
@@ -130,10 +134,10 @@ public final class EventHub: Sendable {
         place.withLock { $0.preferredLeader(of: shard) == node && !$0.hosts(peer, shard) }
     }
 
-    /// A batch of one of this node's shards is committed.
+    /// Publishes a committed batch of one of this node's shards.
     /// - Parameter retained: from ``EventBatch/encodeRetained(_:)``.
     func publish(_ batch: EventBatch, retained: [UInt8], send: (NodeID, Frame) -> Void) {
-        // One lock for both: a subscription comes before this batch, and gets it, or after, and finds it.
+        // Do both under one lock: an earlier subscriber is sent this batch, and a later one finds it in the history.
         let (previous, fed, receivers) = state.withLock { state -> (UInt64, [NodeID], [Receiver]) in
             let previous = state.lines[batch.shard].map { $0.epoch == batch.epoch ? $0.last : 0 } ?? 0
             return (previous, state.fed, Self.take(batch, retained: retained, into: &state))
@@ -148,15 +152,16 @@ public final class EventHub: Sendable {
         give(receivers)
     }
 
-    /// - Parameter dropped: up to where the sender keeps nothing or tells nothing; travels in the trace field, which
-    ///   batches do not use.
+    /// - Parameter dropped: the index up to which the sender has dropped or omitted batches. It travels in the trace
+    ///   field, which batches do not otherwise use.
     private func frame(_ batch: [UInt8], of shard: ShardID, after previous: UInt64, dropped: UInt64 = 0) -> Frame {
         Frame(
             .nodeReply, request: previous, shard: shard, trace: TraceContext(high: dropped, low: 0, span: 0),
             payload: batch)
     }
 
-    /// What this node asks of a peer when their link is up: everything after what it knows of the peer's shards.
+    /// Returns the subscription to send when a peer's link comes up. It requests all batches of the peer's shards after
+    /// those that this node has.
     func subscription(to peer: NodeID) -> Frame {
         let position = state.withLock { state in
             var position = EventPosition()
@@ -168,8 +173,8 @@ public final class EventHub: Sendable {
         return Frame(.nodeCall, payload: position.encoded)
     }
 
-    /// Goes on with another map.
-    /// - Returns: the peers that feed this node with other shards than before.
+    /// Adopts a new shard map.
+    /// - Returns: the peers that must now send this node the events of additional shards.
     func follow(_ map: ShardMap) -> [NodeID] {
         let before = place.withLock { place in
             defer { place = map }
@@ -183,7 +188,7 @@ public final class EventHub: Sendable {
         return changed.sorted()
     }
 
-    /// The link is gone, and with it what was under way on it.
+    /// Drops a peer whose link is down. The frames in flight on that link are lost.
     func unsubscribe(_ peer: NodeID) {
         state.withLock { state in
             state.fed.removeAll { $0 == peer }
@@ -199,20 +204,20 @@ public final class EventHub: Sendable {
         guard let batch = try? EventBatch(decoding: frame.payload), feeder(of: batch.shard) == peer else { return }
         let dropped = frame.trace.high
         let (isNext, receivers) = state.withLock { state -> (Bool, [Receiver]) in
-            let line = state.lines[batch.shard] ?? Line()
+            let line = state.lines[batch.shard] ?? ShardEvents()
             let isSame = line.epoch == batch.epoch
-            // The first of a log names none before it.
+            // The first batch of a log has no predecessor.
             guard frame.request <= (isSame ? line.last : 0) else { return (false, []) }
-            // What the sender does not keep any more and this node never heard, its readers have missed.
+            // If the sender has dropped batches that this node never received, its readers have missed them.
             guard dropped > (isSame ? line.last : 0) else { return (true, []) }
             return (true, Self.jump(batch.shard, epoch: batch.epoch, to: dropped, in: &state))
         }
         give(receivers)
-        // A gap: something was let go on the way. Ask again from what is known.
+        // Otherwise a batch was dropped in transit. Subscribe again from the last known position.
         if isNext { return take(batch) }
-        let asks = state.withLock { state -> Bool in
+        let shouldResubscribe = state.withLock { state -> Bool in
             let last = state.lines[batch.shard]?.last ?? 0
-            guard var gap = state.gaps[batch.shard], gap.after == last, gap.seen < Self.askAgain else {
+            guard var gap = state.gaps[batch.shard], gap.after == last, gap.seen < Self.resubscribeAfter else {
                 state.gaps[batch.shard] = Gap(after: last)
                 return true
             }
@@ -220,7 +225,7 @@ public final class EventHub: Sendable {
             state.gaps[batch.shard] = gap
             return false
         }
-        if asks, !send(peer, subscription(to: peer)) { state.withLock { $0.gaps[batch.shard] = nil } }
+        if shouldResubscribe, !send(peer, subscription(to: peer)) { state.withLock { $0.gaps[batch.shard] = nil } }
     }
 
     private func feed(_ peer: NodeID, after position: EventPosition, send: (NodeID, Frame) -> Void) {
@@ -232,7 +237,8 @@ public final class EventHub: Sendable {
             }
         }
         for (shard, epoch, news) in missed {
-            // The first one starts anew even behind a gap; each later one names the one before it.
+            // The first frame names no predecessor, so it is accepted even after a gap. Each later frame names the
+            // previous one.
             var previous: UInt64 = 0
             for kept in news.kept {
                 let payload = kept.encoded(of: shard, epoch)
@@ -254,7 +260,7 @@ public final class EventHub: Sendable {
     }
 
     private static func take(_ batch: EventBatch, retained: [UInt8], into state: inout State) -> [Receiver] {
-        guard state.lines[batch.shard, default: Line()].keep(batch, retained: retained) else { return [] }
+        guard state.lines[batch.shard, default: ShardEvents()].keep(batch, retained: retained) else { return [] }
         var receivers: [Receiver] = []
         state.readers.visit(batch.shard) { id, reader in
             if reader.position.covers(batch.shard, epoch: batch.epoch, index: batch.index) { return }
@@ -264,8 +270,8 @@ public final class EventHub: Sendable {
         return receivers
     }
 
-    /// A shard of this node goes on from a snapshot: what was noticed up to `index` is not known here, so readers look
-    /// at the state.
+    /// Handles a local shard that resumes from a snapshot. The events up to `index` are unknown here, so readers get a
+    /// reset.
     func restored(_ shard: ShardID, epoch: UInt64, index: UInt64) {
         give(
             state.withLock { state in
@@ -275,12 +281,12 @@ public final class EventHub: Sendable {
             })
     }
 
-    /// Goes on behind an index, without what was noticed up to it.
+    /// Skips to an index, omitting the events up to it.
     private static func jump(_ shard: ShardID, epoch: UInt64, to index: UInt64, in state: inout State) -> [Receiver] {
-        state.lines[shard] = Line(epoch: epoch, last: index, dropped: index)
+        state.lines[shard] = ShardEvents(epoch: epoch, last: index, dropped: index)
         var receivers: [Receiver] = []
         state.readers.visit(shard) { id, reader in
-            // Who is further on already has missed nothing.
+            // A reader that is already past the index has missed nothing.
             if reader.position.covers(shard, epoch: epoch, index: index) { return }
             reader.position.places[shard] = .init(epoch: epoch, index: index)
             receivers.append((id, reader.give, .reset(reader.position)))
@@ -288,7 +294,8 @@ public final class EventHub: Sendable {
         return receivers
     }
 
-    /// The feed of a peer begins anew: what is not retained may have been missed, so readers look at the state.
+    /// Handles a restarted subscription to a peer. Events that are not retained may have been missed, so readers get a
+    /// reset.
     func relinked(_ peer: NodeID) {
         give(
             state.withLock { state in
@@ -299,11 +306,11 @@ public final class EventHub: Sendable {
             })
     }
 
-    /// Reads the notices of some shards, after a position or from now on.
+    /// Subscribes to the events of some shards, after a position or from now on.
     /// - Parameters:
-    ///   - shards: nil for all of them.
-    ///   - give: called in order, outside any lock of the caller; returns false when it wants no more.
-    /// - Returns: a number for ``stopReading(_:)``.
+    ///   - shards: nil for all shards.
+    ///   - give: called in order, outside any lock of the caller. It returns false to unsubscribe.
+    /// - Returns: an id for ``stopReading(_:)``.
     public func read(
         _ shards: Set<ShardID>?, after: EventPosition?, give: @escaping @Sendable (Item) -> Bool
     ) -> UInt64 {
@@ -318,7 +325,7 @@ public final class EventHub: Sendable {
                 if place.map({ $0.epoch != line.epoch }) ?? false || place?.index ?? 0 < line.dropped { isReset = true }
                 missed += line.batches(after: place?.index ?? 0, of: shard)
             }
-            // A reader may be ahead of a node that has only begun to be fed.
+            // The reader may be ahead of a node that has only just subscribed to its peers.
             for (shard, place) in after?.places ?? [:] where shards?.contains(shard) ?? true {
                 let known = state.lines[shard]
                 if known == nil || known?.epoch == place.epoch && known?.last ?? 0 < place.index {
@@ -326,7 +333,7 @@ public final class EventHub: Sendable {
                 }
             }
             let id = state.readers.add(.init(shards: shards, position: position, give: give))
-            // More than a reader may have waiting would only cut it off again.
+            // Replaying more than the reader's limit would only disconnect it again.
             isReset = isReset || missed.count > Self.readerLimit
             return (id, isReset ? [.reset(position)] : replay(missed, from: after))
         }
@@ -346,12 +353,12 @@ public final class EventHub: Sendable {
     }
 
     public func stopReading(_ id: UInt64) {
-        // What it holds is let go outside the lock.
+        // Release the reader outside the lock.
         _ = state.withLock { $0.readers.remove(id) }
     }
 
-    /// The position of now, for a list that is read before its changes.
-    /// - Parameter shards: nil for all of them.
+    /// Returns the current position, for a client that reads a list and then subscribes to its changes.
+    /// - Parameter shards: nil for all shards.
     public func position(of shards: Set<ShardID>?) -> EventPosition {
         state.withLock { state in
             var position = EventPosition()

@@ -1,10 +1,9 @@
 internal import Primitives
 
-/// The readers of a hub. Most want one shard or a few, and whatever is committed looks for its readers: they are found by
-/// shard, not one by one.
+/// The readers of a hub, indexed by shard. Most readers want only a few shards, and every commit looks up its readers.
 struct EventReaders {
     struct Reader {
-        /// Nil: all of them.
+        /// Nil means all shards.
         let shards: Set<ShardID>?
         var position: EventPosition
         let give: @Sendable (EventHub.Item) -> Bool
@@ -13,7 +12,7 @@ struct EventReaders {
     }
 
     private var readers: [UInt64: Reader] = [:]
-    /// Numbers, ascending.
+    /// Reader ids, in ascending order.
     private var ofShard: [ShardID: [UInt64]] = [:]
     private var ofAll: [UInt64] = []
     private var next: UInt64 = 1
@@ -43,10 +42,10 @@ struct EventReaders {
         return reader
     }
 
-    /// Every reader by its number, ascending.
+    /// All readers, in ascending order of id.
     var all: [(id: UInt64, reader: Reader)] { readers.sorted { $0.key < $1.key }.map { ($0.key, $0.value) } }
 
-    /// Visits those who want a shard, in an order that does not depend on chance.
+    /// Visits the readers of a shard, in a deterministic order.
     mutating func visit(_ shard: ShardID, _ body: (_ id: UInt64, inout Reader) -> Void) {
         for id in ofShard[shard] ?? [] { change(id, body) }
         for id in ofAll { change(id, body) }

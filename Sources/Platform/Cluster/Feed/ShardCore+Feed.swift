@@ -16,7 +16,7 @@ extension ShardCore {
     /// Feed parts that may wait for the disk before requests that publish events are refused as overloaded.
     static let unwrittenFeedLimit = 64
 
-    /// Passes the notices of a committed record to the feed and to the live streams, which share one encoding.
+    /// Passes the published events of a committed record to the feed and to the live streams, which share one encoding.
     func publish(_ notices: [Notice], index: UInt64) {
         let retained = EventBatch.encodeRetained(notices)
         effects.append(.notices(index: index, notices, retained: retained))

@@ -12,8 +12,8 @@ enum HistoryChange: WireValue, Equatable {  // wire: since=24
     case hold(StreamMessage)  // wire: tag=4
     /// The same record has the effect of the entity's oldest held message.
     case deliver(EntityID)  // wire: tag=5
-    /// Holds a copy of the message for each entity of its target's kind that has held messages, or is evicted and depends
-    /// on the shard. Replicas find these entities themselves, so the record stays small however many there are.
+    /// Holds a copy of the message for each entity of its target's kind that has held messages, or is evicted and
+    /// depends on the shard. Replicas find these entities themselves, so the record stays small however many there are.
     case holdForDependents(ShardID, StreamMessage, except: [EntityID])  // wire: tag=6 except.limit=1000000
 }
 

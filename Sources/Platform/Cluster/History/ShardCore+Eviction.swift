@@ -39,7 +39,7 @@ extension ShardCore {
         switch change {
         case .evict(let stub, _):
             let entity = stub.entity
-            // The state hash and a snapshot in progress follow only entities that are awake.
+            // The state hash and a snapshot in progress follow only entities that are not passivated.
             _ = cell(entity)
             willChange(entity)
             stateHash.forget(entity)

@@ -2,8 +2,8 @@ package import Primitives
 
 /// The in-memory record of an evicted entity: enough to list it, and to find and decrypt its state.
 ///
-/// A stub is a view of packed bytes, which are also its encoding (docs/log-format.md). Four one-byte lengths come first,
-/// then three 32-bit numbers, the name, the encryption key, the term fingerprints and the sort values.
+/// A stub is a view of packed bytes, which are also its encoding (docs/log-format.md). Four one-byte lengths come
+/// first, then three 32-bit numbers, the name, the encryption key, the term fingerprints and the sort values.
 package struct Stub: WireValue, Equatable {
     private static let lengthsSize = 4
     private static let headerSize = 16

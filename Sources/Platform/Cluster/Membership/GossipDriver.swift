@@ -2,10 +2,10 @@ public import Membership
 package import Primitives
 internal import Synchronization
 
-/// Drives the membership of a node: brings it links, messages and the time, sends what it wants sent, and passes on what
-/// it has found out. The registry of the cluster's nodes stays with the shard map; here is only who answers.
+/// Drives a node's SWIM membership: passes it link changes, messages and the time, sends its messages, and reports its
+/// findings. It tracks only which nodes respond; the shard map lists the cluster's members.
 public final class GossipDriver: Sendable {
-    /// How often links, and metadata that change by themselves, are looked at.
+    /// The ticks between two checks of the links and of the metadata that changes over time.
     private static let refreshTicks = 20
 
     private struct State {
@@ -24,9 +24,9 @@ public final class GossipDriver: Sendable {
     private let describe: @Sendable (MemberMetadata) -> MemberMetadata
 
     /// - Parameters:
-    ///   - describe: this node's metadata as they are now, made from those told last.
-    ///   - changed: told of every change of the view.
-    ///   - missed: told of every change of ``LinkWatch/missing``.
+    ///   - describe: returns this node's current metadata, given the metadata that was last announced.
+    ///   - changed: called for every change of the membership view.
+    ///   - missed: called for every change of ``LinkWatch/missing``.
     init(
         _ swim: Swim, map: ShardMap, loop: any EntityLoop, clock: any NodeClock,
         send: @escaping @Sendable (Frame, NodeID) -> Void,
@@ -44,10 +44,10 @@ public final class GossipDriver: Sendable {
 
     func start() { schedule() }
 
-    /// Nothing is sent any more.
+    /// Stops all sending.
     func stop() { state.withLock { $0.isStopped = true } }
 
-    /// Says good-bye to everybody: they take this node for gone at once.
+    /// Announces to all members that this node is leaving, so that they mark it as gone at once.
     public func leave() { act { swim, _ in swim.leave() } }
 
     func received(_ frame: Frame, from peer: NodeID) {
@@ -55,22 +55,22 @@ public final class GossipDriver: Sendable {
         act { $0.receive(message, from: peer, at: $1) }
     }
 
-    /// Only the nodes of this map are members; who is not is not talked about.
+    /// Restricts membership, and gossip, to the nodes of this map.
     func follow(_ map: ShardMap) {
         state.withLock { $0.links.follow(map) }
         act { swim, _ in swim.admitted = Set(map.nodes) }
     }
 
-    /// A peer that others reach, and this node has not for a while.
+    /// A peer that other nodes can reach, but this node has not reached for a while.
     package var missingLink: NodeID? { state.withLock { $0.links.missing } }
 
     func linkChanged(_ peer: NodeID, isUp: Bool) {
         act { isUp ? $0.linkUp(peer, at: $1) : $0.linkDown(peer, at: $1) }
     }
 
-    // MARK: questions
+    // MARK: Queries
 
-    /// This node and all that it has heard of, by id.
+    /// This node and all members that it knows, sorted by id.
     public var members: [Member] {
         let now = clock.now
         return state.withLock { ($0.swim.others + [$0.swim.own(at: now)]).sorted { $0.id < $1.id } }
@@ -78,15 +78,15 @@ public final class GossipDriver: Sendable {
 
     public var counters: Swim.Counters { state.withLock { $0.swim.counters } }
 
-    /// 0 when this node keeps its times; up to 8.
+    /// The local health score: 0 when this node meets its own deadlines, and at most 8.
     public var healthScore: Int { state.withLock { $0.swim.healthScore } }
 
-    /// What has been found out about the others, in figures.
+    /// The membership metrics.
     var figures: MembershipFigures {
         state.withLock { MembershipFigures(healthScore: $0.swim.healthScore, $0.swim.counters) }
     }
 
-    // MARK: parts
+    // MARK: Internals
 
     private func schedule() {
         let tick = state.withLock { $0.swim.settings.tick }
@@ -99,13 +99,13 @@ public final class GossipDriver: Sendable {
     }
 
     private func refresh() {
-        let told = state.withLock { state -> MemberMetadata? in
+        let announced = state.withLock { state -> MemberMetadata? in
             state.ticks += 1
             return state.ticks % Self.refreshTicks == 0 ? state.swim.metadata : nil
         }
-        guard let told else { return }
-        let metadata = describe(told)
-        if metadata != told { act { swim, _ in swim.update(metadata) } }
+        guard let announced else { return }
+        let metadata = describe(announced)
+        if metadata != announced { act { swim, _ in swim.update(metadata) } }
         let now = clock.now
         let (hasChanged, missing) = state.withLock { state in
             (state.links.look(unlinked: state.swim.unlinked, at: now), state.links.missing)

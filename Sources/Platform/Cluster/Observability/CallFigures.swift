@@ -1,21 +1,21 @@
 public import Primitives
 internal import Synchronization
 
-/// Calls that went another way than most, since the start of a node.
+/// Counts of unusual call outcomes since the node started.
 public struct CallFigures: Sendable, Equatable, WireValue {
-    /// Calls of this node under way to others.
+    /// This node's calls to other nodes that are in flight.
     public var underWay: UInt64 = 0
-    /// Calls that were not sent because the window of the peer was full (its credits were used up).
+    /// Calls that were not sent because the peer's credit window was full.
     public var windowsFull: UInt64 = 0
-    /// Calls that a shard refused because too much waited for its commit.
+    /// Calls that a shard refused because too many records awaited their commit.
     public var overloaded: UInt64 = 0
-    /// Calls that were dropped because their deadline had passed before they were taken up.
+    /// Calls that were dropped because their deadline had passed before they started.
     public var expired: UInt64 = 0
     /// Calls to other nodes that had no reply before their deadline.
     public var unanswered: UInt64 = 0
-    /// Repeated requests that were answered from memory.
+    /// Repeated requests that got a cached reply.
     public var repeated: UInt64 = 0
-    /// Lines about traced requests that were left out (``TraceLimit``).
+    /// Log lines about traced requests that were dropped (``TraceLimit``).
     public var tracesLeftOut: UInt64 = 0
 
     public init() {}
@@ -37,14 +37,14 @@ public struct CallFigures: Sendable, Equatable, WireValue {
     }
 }
 
-/// Counts what the shards of a node do with calls that are not simply carried out. One for all of them, so that nothing
-/// is forgotten when a shard moves away; a call that is carried out counts nothing.
+/// Counts the calls that a node's shards refuse or answer from the cache; executed calls are not counted. All shards
+/// share one instance, so counts survive when a shard moves away.
 final class CallCounts: Sendable {
     private let overloaded = Atomic<Int>(0)
     private let expired = Atomic<Int>(0)
     private let repeated = Atomic<Int>(0)
 
-    /// A call is refused.
+    /// Counts a refused call.
     func refused(_ error: CallError) {
         switch error {
         case .notExecuted(.overloaded): overloaded.add(1, ordering: .relaxed)
@@ -54,10 +54,10 @@ final class CallCounts: Sendable {
         }
     }
 
-    /// A request was answered before, or is being answered.
+    /// Counts a repeat of a request that is completed or in progress.
     func answeredAgain() { repeated.add(1, ordering: .relaxed) }
 
-    /// What was counted here, in the figures of the node.
+    /// Copies the counters into the node's metrics.
     func tell(_ figures: inout CallFigures) {
         figures.overloaded = UInt64(overloaded.load(ordering: .relaxed))
         figures.expired = UInt64(expired.load(ordering: .relaxed))

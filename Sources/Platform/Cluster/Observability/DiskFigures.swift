@@ -1,8 +1,8 @@
 public import Primitives
 
-/// What the disk of a node has taken since its start.
+/// Metrics of a node's disk writes since it started.
 public struct DiskFigures: Sendable, Equatable, WireValue {
-    /// Pieces that were written and synced together.
+    /// Batches that were written and synced together.
     public var batches: UInt64 = 0
     public var items: UInt64 = 0
     public var bytes: UInt64 = 0

@@ -1,13 +1,13 @@
 public import Primitives
 
-/// How often a node became leader, and what made it campaign.
+/// How often a node became leader, by the reason for its campaign.
 public struct LeaderChanges: Sendable, Equatable, WireValue {
     public enum Reason: String, Sendable, CaseIterable {
-        /// Nothing was heard of a leader for the time of an election.
+        /// The election timeout passed without a message from a leader.
         case timeout
-        /// Without waiting for that: a link or the membership said that the leader is gone, or the node began.
+        /// Before the timeout: a link or gossip indicated that the leader was gone, or the node had just started.
         case hint
-        /// The leader handed over.
+        /// The leader transferred its leadership.
         case transfer
     }
 
@@ -44,19 +44,19 @@ public struct LeaderChanges: Sendable, Equatable, WireValue {
     }
 }
 
-/// One replica of a group in figures.
+/// The metrics of one replica of a group.
 public struct GroupFigures: Sendable, Equatable, WireValue {
     public var shard: ShardID
     public var role: ShardReport.Role
     public var condition: ShardReport.Condition
     public var term: UInt64
-    /// Whether it knows who leads.
+    /// Whether the replica knows the leader.
     public var hasLeader: Bool
     /// Entries of its log that are not known to be committed.
     public var commitLag: UInt64
-    /// Committed entries that it has not taken in.
+    /// Committed entries that it has not applied.
     public var applyLag: UInt64
-    /// Records that its log could not take at once.
+    /// Records that its log could not accept yet.
     public var waiting: UInt64
     /// How often this replica became leader.
     public var changes: LeaderChanges

@@ -1,18 +1,18 @@
 public import Primitives
 
-/// What happened to the links of a node since its start.
+/// Metrics of a node's links since it started.
 public struct LinkFigures: Sendable, Equatable, WireValue {
-    /// The most reasons that are told.
+    /// The maximum number of reasons that are reported.
     public static let reasonLimit = 64
     /// The longest name of a reason, in bytes.
     public static let nameLimit = 64
 
-    /// Links and connections that were refused or given up, by reason.
+    /// Links and connections that were refused or closed, by reason.
     public var refusals: [String: UInt64] = [:]
     /// Times that a link came up, and went down.
     public var ups: UInt64 = 0
     public var downs: UInt64 = 0
-    /// Frames that were not taken: no link, a full buffer, or a frame beyond the limit.
+    /// Frames that were not sent: no link, a full buffer, or an oversized frame.
     public var sendsRefused: UInt64 = 0
     public var framesReceived: UInt64 = 0
     public var bytesSent: UInt64 = 0
@@ -21,9 +21,9 @@ public struct LinkFigures: Sendable, Equatable, WireValue {
     public init() {}
 
     public func encode(into writer: inout ByteWriter) {
-        let told = refusals.sorted { $0.key < $1.key }.prefix(Self.reasonLimit)
-        writer.writeCount(told.count)
-        for (reason, count) in told {
+        let reported = refusals.sorted { $0.key < $1.key }.prefix(Self.reasonLimit)
+        writer.writeCount(reported.count)
+        for (reason, count) in reported {
             writer.write(reason)
             writer.writeVariable(count)
         }

@@ -1,18 +1,18 @@
 public import Primitives
 
-/// The replicated log of a node in figures.
+/// The metrics of a node's replicated log.
 public struct LogFigures: Sendable, Equatable, WireValue {
-    /// The groups that the node keeps, by their numbers.
+    /// The groups that the node hosts, in order of their numbers.
     public var groups: [GroupFigures] = []
-    /// How often the node became leader of a group since its start, also of groups that it keeps no more.
+    /// How often the node has become a leader since it started, including for groups that it no longer hosts.
     public var changes = LeaderChanges()
     /// From the proposal of a record to its commit, in the groups that the node leads.
     public var commitTime = LatencyBuckets()
-    /// By how much ticks came late.
+    /// The delay of ticks.
     public var tickLateness = LatencyBuckets()
-    /// The latest of all ticks.
+    /// The largest delay of any tick.
     public var latestTick = TimeSpan.zero
-    /// How far the median of the cluster's clocks is ahead of this node's, when that was last judged.
+    /// How far the median of the cluster's clocks was ahead of this node's clock at the last check.
     public var clockDistance = TimeSpan.zero
     public var duty = LeaderDuty.leads
     /// Whether the disk refuses entries, or did a moment ago.
@@ -44,9 +44,9 @@ public struct LogFigures: Sendable, Equatable, WireValue {
 
     /// Groups that this node leads.
     public var led: Int { groups.count { $0.role == .leader } }
-    /// Groups whose log here is not whole.
+    /// Groups whose local log is damaged or incomplete.
     public var repairing: Int { groups.count { $0.condition != .intact } }
-    /// Groups that nobody is known to lead.
+    /// Groups without a known leader.
     public var leaderless: Int { groups.count { !$0.hasLeader } }
 }
 
@@ -76,10 +76,10 @@ extension LeaderDuty: WireValue {
         }
     }
 
-    /// All that ``word`` can be.
+    /// All values of ``word``.
     public static let words = ["leads", "clockIsOff", "diskIsFull", "linkIsMissing", "drains"]
 
-    /// One word for figures.
+    /// The label of this case in metrics.
     public var word: String {
         switch self {
         case .leads: "leads"

@@ -1,20 +1,20 @@
 internal import Membership
 public import Primitives
 
-/// What a node has found out about the others since its start, and how well it keeps its own times.
+/// A node's failure detection metrics since it started.
 public struct MembershipFigures: Sendable, Equatable, WireValue {
-    /// 0 when this node keeps its times; up to 8.
+    /// The local health score: 0 when this node meets its own deadlines, and at most 8.
     public var healthScore: UInt64 = 0
     public var probes: UInt64 = 0
     public var failedProbes: UInt64 = 0
     /// This node's own accusations.
     public var suspicions: UInt64 = 0
-    /// Suspicions of others that they refuted: they were false.
+    /// Suspicions of other nodes that proved false, because those nodes refuted them.
     public var refuted: UInt64 = 0
     /// Suspicions of this node, which it refuted.
     public var refutations: UInt64 = 0
     public var deaths: UInt64 = 0
-    /// Times for which this node stood still.
+    /// How often this node's process was paused.
     public var pauses: UInt64 = 0
 
     public init() {}

@@ -1,26 +1,26 @@
 public import Primitives
 
-/// What a node tells of itself for operators and monitoring: everything since its start, at one moment.
+/// A node's metrics at one moment, for operators and monitoring. Counters start when the node does.
 public struct NodeFigures: Sendable, Equatable, WireValue {
-    /// Names and versions may be so long, in bytes.
+    /// The maximum length of names and versions, in bytes.
     public static let textLimit = 255
     private static let form: UInt8 = 2
     private static let formWithHost: UInt8 = 3
 
     public var node: NodeID
-    /// Of the program; empty when it was not told.
+    /// The program's version; empty if it is not set.
     public var version = ""
-    /// What fails together with the node; empty when it was not told.
+    /// The node's failure zone; empty if it is not set.
     public var zone = ""
-    /// When the figures were taken, by the node's own clock.
+    /// When the metrics were collected, by the node's own clock.
     public var time = Instant.zero
     public var isDraining = false
-    /// When the node's certificate ends; nil where it has none.
+    /// When the node's certificate expires; nil if it has none.
     public var certificateEnds: Instant?
-    /// Nodes of the map to which every class of link is up, without the node itself, and how many there are.
+    /// The other nodes of the map to which every class of link is up. `peers` is the number of all other nodes.
     public var linked: UInt64 = 0
     public var peers: UInt64 = 0
-    /// The map that the node follows.
+    /// The epoch of the node's shard map.
     public var mapEpoch: UInt64 = 0
     public var log = LogFigures()
     public var disk = DiskFigures()
@@ -32,7 +32,7 @@ public struct NodeFigures: Sendable, Equatable, WireValue {
 
     public init(node: NodeID) { self.node = node }
 
-    /// Whole days until the certificate ends, negative when it has; nil where the node has none.
+    /// Whole days until the certificate expires, negative afterwards; nil if the node has none.
     public var certificateDaysLeft: Int64? { daysLeft(until: certificateEnds) }
 
     /// Whole days until an expiry, negative after it.

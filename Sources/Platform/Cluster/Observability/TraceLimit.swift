@@ -1,25 +1,25 @@
 public import Primitives
 internal import Synchronization
 
-/// How much a node says of traced requests: whoever has every request traced does not fill its disk.
+/// Limits the rate of log lines about traced requests, so that a client that traces every request cannot fill the disk.
 public final class TraceLimit: Sendable {
-    /// Lines in a second of the clock.
+    /// The limit for each second of the clock.
     public static let linesPerSecond = 100
 
     private struct State {
         var second: Int64 = 0
         var lines = 0
         var leftOut: UInt64 = 0
-        /// Of these, how many no line has told of.
-        var untold: UInt64 = 0
+        /// The dropped lines that no later line has reported yet.
+        var unreported: UInt64 = 0
     }
 
     private let state = Mutex(State())
 
     public init() {}
 
-    /// Asks for one more line.
-    /// - Returns: how many were left out since the one before; nil when this one is left out too.
+    /// Requests permission to log a line.
+    /// - Returns: the number of lines dropped since the previous one, or nil if this one must be dropped too.
     public func admit(at now: Instant) -> UInt64? {
         state.withLock { state in
             let second = now.microseconds / 1_000_000
@@ -29,15 +29,15 @@ public final class TraceLimit: Sendable {
             }
             guard state.lines < Self.linesPerSecond else {
                 state.leftOut += 1
-                state.untold += 1
+                state.unreported += 1
                 return nil
             }
             state.lines += 1
-            defer { state.untold = 0 }
-            return state.untold
+            defer { state.unreported = 0 }
+            return state.unreported
         }
     }
 
-    /// Lines left out since the start.
+    /// The lines dropped since the node started.
     public var leftOut: UInt64 { state.withLock { $0.leftOut } }
 }

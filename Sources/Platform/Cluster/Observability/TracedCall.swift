@@ -1,6 +1,6 @@
 public import Primitives
 
-/// A call that a node served for a traced request; a line of its log.
+/// A call that a node served for a traced request. It becomes one line of the node's log.
 public struct TracedCall: Sendable, Equatable {
     /// The most bytes of an id that is logged.
     private static let textLimit = 128
@@ -9,15 +9,15 @@ public struct TracedCall: Sendable, Equatable {
     public let trace: TraceContext
     /// The span that the call came from.
     public let parent: UInt64
-    /// A list names the kind, and the key behind which it begins.
+    /// For a list request, the kind and the key after which the list starts.
     public let entity: EntityID
     public let shard: ShardID
     public var command = ""
-    /// From the arrival at the node to the answer, the wait for the commit included.
+    /// The time from arrival at the node to the reply, including the wait for the commit.
     public var taken = TimeSpan.zero
-    /// Nil when there is a reply, be it a refusal.
+    /// Nil if the entity replied, even with a refusal.
     public var error: CallError?
-    /// Lines that were left out since the one before.
+    /// The lines dropped since the previous one.
     public var leftOut: UInt64 = 0
 
     init(caller: TraceContext, span: UInt64, entity: EntityID, shard: ShardID) {
@@ -27,7 +27,7 @@ public struct TracedCall: Sendable, Equatable {
         self.shard = shard
     }
 
-    /// What the line says.
+    /// The fields of the log line.
     public var fields: [(name: String, value: String)] {
         let key = entity.kind != .identifier && Self.isSafeToLog(entity.key) ? entity.key : "(hidden)"
         var fields: [(name: String, value: String)] = [

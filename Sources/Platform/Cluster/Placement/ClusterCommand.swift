@@ -1,42 +1,43 @@
 public import Primitives
 
-/// What the registry of the cluster is asked.
+/// A command for the cluster's registry.
 public enum ClusterCommand: EntityCommand, Equatable {
-    /// The cluster begins with this map; every later one is refused.
+    /// Founds the cluster with this map. Only the first such command has an effect.
     case found(ShardMap)
     /// The map, if it is newer than this epoch.
     case map(since: UInt64)
-    /// A node tells of itself.
+    /// Updates a node's profile.
     case announce(NodeID, NodeProfile)
-    /// A node that is no member wants to be one, and shows a token with this digest.
+    /// Adds a new node, which has presented a token with this digest.
     case join(NodeID, NodeProfile, digest: [UInt8])
-    /// Whoever shows this token may join.
+    /// Registers a token that lets its holder join.
     case admit(JoinToken)
-    /// Nobody may join with this token any more.
+    /// Revokes a join token.
     case revoke(token: String)
-    /// The tokens that still hold.
+    /// Lists the valid tokens.
     case tokens
-    /// Newer forms may be written; there is no way back.
+    /// Raises the version floor, which allows newer formats. It cannot be lowered again.
     case raise(floor: UInt32)
-    /// A group's leader tells how far it is in carrying out a decision.
+    /// A group's leader reports its progress in carrying out a placement decision.
     case reached(ShardID, MoveStage, decision: UInt64)
-    /// One replica of a group goes to another node.
+    /// Moves one replica of a group to another node.
     case move(ShardID, from: NodeID, to: NodeID)
-    /// Another of its nodes should lead a group.
+    /// Makes another of a group's nodes its preferred leader.
     case prefer(ShardID, NodeID)
-    /// Even out replicas and leaders, and bytes where the sizes of all shards are told; with `isDryRun` only say how.
+    /// Balances replicas and leaders, and also bytes if the sizes of all shards are given. With `isDryRun`, only
+    /// returns the plan.
     case rebalance(isDryRun: Bool, concurrent: Int, limit: Int, sizes: [UInt64])
-    /// Empty a node.
+    /// Moves all replicas off a node.
     case drain(NodeID)
     case undrain(NodeID)
-    /// Take an empty node out of the cluster.
+    /// Removes a drained node from the cluster.
     case remove(NodeID)
-    /// Put what a lost node kept on others.
+    /// Recreates a lost node's replicas on other nodes.
     case replace(NodeID)
     case cancel(operation: UInt64)
-    /// All that are kept, without their steps.
+    /// Lists the retained operations, without their steps.
     case operations
-    /// One with its steps.
+    /// Returns one operation with its steps.
     case operation(UInt64)
     case due
     /// A change with its author, for the audit. It cannot be nested. Since format 24.
@@ -57,7 +58,7 @@ public enum ClusterCommand: EntityCommand, Equatable {
     }
 }
 
-/// Why the registry does not do as asked. Nothing has changed.
+/// Why the registry refuses a command. Nothing has changed.
 public enum ClusterRefusal: UInt8, Sendable, Equatable, CustomStringConvertible {
     case notFounded = 1
     case unknownNode = 2
@@ -128,11 +129,11 @@ public enum ClusterRefusal: UInt8, Sendable, Equatable, CustomStringConvertible 
     }
 }
 
-/// What the registry answers.
+/// The registry's reply.
 public enum ClusterReply: EntityMessage, Equatable {
     case done
     case refused(ClusterRefusal)
-    /// Nil when the asker's map is the newest.
+    /// Nil if the caller already has the newest map.
     case map(ShardMap?)
     case operation(Operation)
     /// Newest first.

@@ -1,6 +1,6 @@
 public import Primitives
 
-/// What has happened to the registry.
+/// An event in the registry's log.
 public enum ClusterEvent: WireValue, Equatable {
     case founded(ShardMap)
     case announced(NodeID, NodeProfile)
@@ -12,21 +12,21 @@ public enum ClusterEvent: WireValue, Equatable {
     case removed(NodeID)
     case preferred(ShardID, NodeID)
     case began(Operation)
-    /// A step of an operation begins; its group has a new target.
+    /// A step of an operation starts, and its group gets a new target.
     case started(operation: UInt64, step: Int, decision: UInt64)
-    /// A group is where it was to be.
+    /// A group has reached its target.
     case settled(ShardID)
-    /// A step ends without having begun.
+    /// A step ends without having started.
     case skipped(operation: UInt64, step: Int, Operation.State)
-    /// A group that moves is to stay where it was.
+    /// A group's move is cancelled, so the group must stay on its original nodes.
     case withdrawn(ShardID, decision: UInt64)
     case ended(operation: UInt64, Operation.State)
-    /// There are to be so many copies of each group.
+    /// The replication factor has changed.
     case replicated(Int)
-    /// A group that moves is so far.
+    /// A group's move has reached a stage.
     case progressed(ShardID, MoveStage)
 
-    /// Whether the map is another one afterwards. Tokens and stages of moves are no part of it.
+    /// Whether the event changes the map. Tokens and the stages of moves are not part of it.
     package var changesMap: Bool {
         switch self {
         case .admitted, .revoked, .progressed: false

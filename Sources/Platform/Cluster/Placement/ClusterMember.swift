@@ -3,11 +3,11 @@ public import Primitives
 /// A node that is part of the cluster.
 public struct ClusterMember: Sendable, Equatable, WireValue {
     public let node: NodeID
-    /// Its number in the names of replicas; no other node ever has the same.
+    /// The node's number in replica names. It is never given to another node.
     public let number: UInt32
-    /// What it has said of itself last.
+    /// The profile that the node last announced.
     public package(set) var profile: NodeProfile
-    /// Nothing is put there, and what is there goes.
+    /// Whether the node is being drained: it gets no new replicas, and its replicas move away.
     public package(set) var isDraining: Bool
 
     public init(node: NodeID, number: UInt32, profile: NodeProfile = NodeProfile(), isDraining: Bool = false) {
@@ -17,7 +17,7 @@ public struct ClusterMember: Sendable, Equatable, WireValue {
         self.isDraining = isDraining
     }
 
-    /// What fails together with it; empty when it has not said.
+    /// The node's failure zone; empty if it has not announced one.
     public var zone: String { profile.zone }
 
     public func encode(into writer: inout ByteWriter) {
@@ -35,17 +35,17 @@ public struct ClusterMember: Sendable, Equatable, WireValue {
     }
 }
 
-/// What a node says of itself to the registry.
+/// The properties that a node announces to the registry.
 public struct NodeProfile: Sendable, Equatable, WireValue {
     /// Longest zone and address, in bytes of UTF-8.
     public static let textLimit = 255
 
-    /// What fails together with it; empty when there are no zones.
+    /// The node's failure zone; empty if there are no zones.
     public var zone: String
-    /// Where the other nodes reach it, `host:port`; empty when it has not said.
+    /// The `host:port` at which other nodes reach it; empty if it has not announced one.
     public var address: String
-    /// The number that its data directory was given when it was made, so that an empty one in its place is known for what
-    /// it is; 0 when it has not said.
+    /// The number that its data directory got at creation, which reveals a replacement by an empty directory. 0 if it
+    /// has not announced one.
     public var disk: UInt64
     public var formats: FormatRange
 

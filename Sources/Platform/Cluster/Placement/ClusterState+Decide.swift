@@ -1,7 +1,7 @@
 public import Primitives
 
 extension ClusterState {
-    /// Groups that move at a time, unless an operator says otherwise.
+    /// The number of groups that move at a time, unless an operator specifies it.
     public static let usualConcurrency = 1
 
     public func decide(
@@ -18,7 +18,7 @@ extension ClusterState {
     }
 }
 
-/// One decision of the registry: events are applied as they are logged, so that what follows sees them.
+/// One decision of the registry. Each event is applied as it is logged, so that later steps see its effect.
 struct RegistryTurn {
     private(set) var state: ClusterState
     let now: Instant
@@ -31,7 +31,7 @@ struct RegistryTurn {
         self.now = now
     }
 
-    /// Whoever follows the map hears that there is a new one.
+    /// The published event that announces a new map.
     var notices: [Notice] {
         guard events.contains(where: \.changesMap), let map = state.map else { return [] }
         return [
@@ -84,24 +84,24 @@ struct RegistryTurn {
         events.append(event)
     }
 
-    /// The number of a decision that is logged next: the epoch that it makes.
+    /// The number for the next placement decision: the epoch that it will produce.
     private var nextDecision: UInt64 { (state.map?.epoch ?? 0) + 1 }
 
-    // MARK: groups
+    // MARK: Groups
 
     private mutating func reached(
         _ group: ShardID, _ stage: MoveStage, _ decision: UInt64, _ map: ShardMap
     ) -> ClusterReply {
         guard group.number < map.groupCount else { return .refused(.unknownShard) }
         let place = map.place(of: group)
-        // What was overtaken settles nothing.
+        // Ignore reports about a decision that has been superseded.
         guard place.target != nil, place.decision == decision || planted == .forgetDecision else { return .done }
         guard stage == .settled else {
-            // Once; a new leader tells it again.
-            let isNews = state.running.contains { operation in
+            // Log each stage only once, although a new leader reports it again.
+            let isNewStage = state.running.contains { operation in
                 operation.steps.contains { $0.shard == group && $0.state == .running && !$0.hasReached(stage) }
             }
-            if isNews { log(.progressed(group, stage)) }
+            if isNewStage { log(.progressed(group, stage)) }
             return .done
         }
         log(.settled(group))
@@ -111,12 +111,12 @@ struct RegistryTurn {
 
     private mutating func move(_ group: ShardID, _ from: NodeID, _ to: NodeID, _ map: ShardMap) -> ClusterReply {
         guard group.number < map.groupCount else { return .refused(.unknownShard) }
-        guard map.member(from) != nil, let heir = map.member(to) else { return .refused(.unknownNode) }
+        guard map.member(from) != nil, let destination = map.member(to) else { return .refused(.unknownNode) }
         guard map.place(of: group).target == nil else { return .refused(.isMoving) }
         let nodes = map.replicas(of: group)
         guard nodes.contains(from) else { return .refused(.notAReplica) }
-        guard !heir.isDraining else { return .refused(.isDraining) }
-        // Of two, the vote can go to the one that learns.
+        guard !destination.isDraining else { return .refused(.isDraining) }
+        // With two replicas, the vote can move to the learner.
         if nodes == [from, to], ShardPlace.voters(of: 2) == 1 {
             return begin(.move, steps: [.init(group, from: nodes, to: [to, from])])
         }
@@ -136,34 +136,34 @@ struct RegistryTurn {
     private mutating func rebalance(
         _ isDryRun: Bool, concurrent: Int, limit: Int, sizes: [UInt64], _ map: ShardMap
     ) -> ClusterReply {
-        guard isDryRun || hasRoom else { return .refused(.tooManyOperations) }
-        var wished = map
+        guard isDryRun || canStartOperation else { return .refused(.tooManyOperations) }
+        var desired = map
         let factor = ShardMap.defaultReplicationFactor(nodes: map.members.count { !$0.isDraining })
-        wished.replicationFactor = max(map.replicationFactor, factor)
-        let changes = PlacementPlan(wished, sizes: sizes, balances: true).changes
+        desired.replicationFactor = max(map.replicationFactor, factor)
+        let changes = PlacementPlan(desired, sizes: sizes, balances: true).changes
         let steps = changes.prefix(limit == 0 ? changes.count : limit)
             .map { Operation.Step($0.group, from: $0.from, to: $0.to) }
         if isDryRun { return .plan(steps) }
-        if wished.replicationFactor > map.replicationFactor { log(.replicated(wished.replicationFactor)) }
+        if desired.replicationFactor > map.replicationFactor { log(.replicated(desired.replicationFactor)) }
         return begin(.rebalance, concurrent: concurrent, steps: steps)
     }
 
-    // MARK: nodes
+    // MARK: Nodes
 
     private mutating func empty(_ node: NodeID, _ kind: Operation.Kind, _ map: ShardMap) -> ClusterReply {
         guard let member = map.member(node) else { return .refused(.unknownNode) }
         guard map.members.contains(where: { $0.node != node && !$0.isDraining }) else { return .refused(.lastNode) }
-        // Asked again, it goes on with what is under way.
+        // A repeated command returns the operation in progress.
         if let known = state.running.first(where: { $0.node == node }) { return .operation(known) }
         if kind == .replace {
             var without = map
             without.change(node) { $0.isDraining = true }
             let stays = PlacementPlan(without, balances: false).places.contains { $0.contains(node) }
             guard !stays else { return .refused(.noRoom) }
-            // Nobody could give away what only the lost node decides.
+            // A group whose only voter is the lost node cannot change its membership.
             guard !map.groups.contains(where: { map.isOnlyVoter(node, in: $0) }) else { return .refused(.onlyVote) }
         }
-        guard hasRoom else { return .refused(.tooManyOperations) }
+        guard canStartOperation else { return .refused(.tooManyOperations) }
         if !member.isDraining { log(.draining(node, true)) }
         let changes = state.map.map { PlacementPlan($0, balances: false).changes } ?? []
         return begin(kind, node: node, steps: changes.map { .init($0.group, from: $0.from, to: $0.to) })
@@ -186,14 +186,14 @@ struct RegistryTurn {
         return .done
     }
 
-    // MARK: operations
+    // MARK: Operations
 
-    private var hasRoom: Bool { state.running.count < ClusterState.operationsAtOnce }
+    private var canStartOperation: Bool { state.running.count < ClusterState.operationsAtOnce }
 
     private mutating func begin(
         _ kind: Operation.Kind, node: NodeID? = nil, concurrent: Int = 0, steps: [Operation.Step]
     ) -> ClusterReply {
-        guard hasRoom else { return .refused(.tooManyOperations) }
+        guard canStartOperation else { return .refused(.tooManyOperations) }
         let number = state.lastOperation + 1
         log(
             .began(
@@ -218,7 +218,7 @@ struct RegistryTurn {
         return show(number)
     }
 
-    /// What waits does not begin, and what moves stays where it was.
+    /// Cancels the waiting steps, and returns moving groups to their original nodes.
     private mutating func stop(_ operation: Operation) {
         for (position, step) in operation.steps.enumerated() {
             if step.state == .waiting { log(.skipped(operation: operation.number, step: position, .cancelled)) }
@@ -227,7 +227,7 @@ struct RegistryTurn {
         log(.ended(operation: operation.number, .cancelled))
     }
 
-    /// Begins what may begin, and ends what has nothing left to do.
+    /// Starts the steps that may start, and ends the operations that have no steps left.
     private mutating func advance() {
         while let (operation, position) = state.nextStep(at: now) { start(operation, position) }
         for operation in state.running
@@ -245,7 +245,7 @@ struct RegistryTurn {
             return log(.skipped(operation: operation.number, step: position, .overtaken))
         }
         guard Set(step.to) != Set(nodes) || ShardPlace.voters(of: nodes.count) < nodes.count && step.to != nodes else {
-            // Only who should lead changes.
+            // Only the preferred leader changes.
             log(.preferred(step.shard, first))
             return log(.skipped(operation: operation.number, step: position, .done))
         }

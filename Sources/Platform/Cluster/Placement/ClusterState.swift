@@ -1,19 +1,21 @@
 public import Primitives
 
-/// The registry of the cluster: which nodes are part of it, which keep what, and what is being changed. One entity, in the
-/// meta group; a coordinator that is state, and goes on wherever that group's leader is.
+/// The cluster's registry: its members, the placement of shards, and the operations in progress.
+///
+/// It is one entity in the meta group. The coordinator is therefore replicated state, and continues on whichever node
+/// leads that group.
 public struct ClusterState: Entity, Equatable {
     public typealias Command = ClusterCommand
     public typealias Event = ClusterEvent
     public struct Soft: Sendable {}
 
-    /// The only one.
+    /// The key of the only instance.
     public static let key = "registry"
-    /// Operations kept, those under way among them.
+    /// The number of operations retained, including those in progress.
     package static let operationsKept = 64
-    /// Join tokens that hold at a time.
+    /// The maximum number of valid join tokens.
     public static let tokensKept = 64
-    /// Operations under way at a time.
+    /// The maximum number of operations in progress.
     static let operationsAtOnce = 16
 
     public static var kind: EntityKind { .cluster }
@@ -26,12 +28,12 @@ public struct ClusterState: Entity, Equatable {
     /// In the order in which they began.
     public private(set) var operations: [Operation] = []
     private(set) var lastOperation: UInt64 = 0
-    /// Those that were neither used nor revoked, in the order in which they were made.
+    /// The tokens that have been neither used nor revoked, oldest first.
     public private(set) var tokens: [JoinToken] = []
 
     public init(key: String) {}
 
-    /// Operations that have something to do, oldest first.
+    /// The operations in progress, oldest first.
     var running: [Operation] { operations.filter { $0.state == .running } }
 
     public mutating func apply(_ event: ClusterEvent, at time: Instant) {
@@ -127,7 +129,7 @@ public struct ClusterState: Entity, Equatable {
         }
     }
 
-    // MARK: bytes
+    // MARK: Encoding
 
     private static let stateVersion: UInt8 = 3
 
@@ -160,7 +162,7 @@ extension ShardMap {
         body(&places[Int(group.number)])
     }
 
-    /// A node that keeps a group goes to the head of its line.
+    /// Makes a node that hosts a group its preferred leader, by moving it to the front of the replicas.
     mutating func lead(_ group: ShardID, by node: NodeID) {
         guard let number = member(node)?.number else { return }
         change(group) { place in
@@ -169,7 +171,7 @@ extension ShardMap {
         }
     }
 
-    /// A group is to go to these nodes. Who keeps it already goes on under the name that it has.
+    /// Sets the nodes that a group must move to. A node that already hosts it retains its replica name.
     package mutating func send(_ group: ShardID, to nodes: [NodeID], by decision: UInt64) {
         let names = nodes.compactMap { node -> ReplicaName? in
             guard let member = member(node) else { return nil }

@@ -1,14 +1,14 @@
 public import Primitives
 
-/// Lets one node join the cluster once. What its holder shows is a secret; the registry knows a digest of it only.
+/// Lets one node join the cluster once. The holder presents a secret, of which the registry stores only a digest.
 public struct JoinToken: Sendable, Equatable, WireValue {
     /// Bytes of a digest (SHA-256).
     public static let digestSize = 32
 
-    /// Names it where it is listed.
+    /// Identifies the token in lists.
     public let id: String
     public let digest: [UInt8]
-    /// The only node that it is for; nil when it is for any.
+    /// The only node that may use the token; nil if any node may.
     public let node: NodeID?
     public let expires: Instant
 
@@ -36,7 +36,7 @@ public struct JoinToken: Sendable, Equatable, WireValue {
     }
 }
 
-/// What a node that wants to join says of itself.
+/// A node's request to join the cluster.
 public struct JoinRequest: Sendable, Equatable, WireValue {
     public var cluster: String
     public var node: NodeID
@@ -66,13 +66,13 @@ public struct JoinRequest: Sendable, Equatable, WireValue {
     }
 }
 
-/// What a node of the cluster answers to one that wants to join.
+/// A member's response to a request to join.
 public enum JoinAnswer: Sendable, Equatable, WireValue {
-    /// It is a member, of this map.
+    /// The node is now a member of this map.
     case accepted(ShardMap)
-    /// It is not, and asking again does not help. Nothing changed.
+    /// The node is refused, and a retry does not help. Nothing changed.
     case refused(String)
-    /// Nobody can say now; nothing changed, or what changed is found by asking again.
+    /// The request cannot be decided now. Either nothing changed, or a retry reveals the change.
     case notNow(String)
 
     public func encode(into writer: inout ByteWriter) {

@@ -1,39 +1,40 @@
 package import Primitives
 
-/// Since when members of the cluster have been away, in the view of one node.
+/// Tracks how long members have been absent, in one node's view.
 ///
-/// Being away is gossip. It only asks: the registry decides, and what it decides needs a majority of each group.
+/// Absence is known only from gossip, so it only triggers a request. The registry decides, and its decision needs a
+/// majority of each group.
 package struct MissingNodes {
-    /// Before the same node is asked for again.
-    static let askAgain = TimeSpan.seconds(60)
-    /// A look that comes later than this means that this node stood still, and has seen nothing.
-    static let longestLook = TimeSpan.seconds(10)
+    /// The delay before the replacement of the same node is requested again.
+    static let retryInterval = TimeSpan.seconds(60)
+    /// A longer gap between two checks means that this node was paused, and observed nothing in that time.
+    static let longestCheckGap = TimeSpan.seconds(10)
 
     private var since: [NodeID: Instant] = [:]
     private var askedAt: [NodeID: Instant] = [:]
-    private var lastLook: Instant?
+    private var lastCheck: Instant?
 
     package init() {}
 
     /// - Parameters:
-    ///   - present: who answers, this node among them.
-    ///   - patience: how long a node may be away.
-    /// - Returns: the node whose replicas should go elsewhere now, if there is one.
+    ///   - present: the nodes that respond, including this one.
+    ///   - timeout: how long a node may be absent.
+    /// - Returns: a node whose replicas should now be moved, if there is one.
     package mutating func look(_ map: ShardMap, present: Set<NodeID>, timeout: TimeSpan, at now: Instant) -> NodeID? {
-        if let last = lastLook, now - last > Self.longestLook {
+        if let last = lastCheck, now - last > Self.longestCheckGap {
             let blind = now - last
             since = since.mapValues { $0 + blind }
         }
-        lastLook = now
+        lastCheck = now
         let missing = map.nodes.filter { !present.contains($0) }
         since = since.filter { missing.contains($0.key) }
         for node in missing where since[node] == nil { since[node] = now }
         askedAt = askedAt.filter { since[$0.key] != nil }
-        // Where most are away, it is this node that is cut off.
+        // If half of the nodes or more are absent, assume that this node is the isolated one.
         guard missing.count * 2 < map.members.count else { return nil }
         let lost = missing.first { node in
             guard let start = since[node], now - start >= timeout, !map.groups(on: node).isEmpty else { return false }
-            return askedAt[node].map { now - $0 >= Self.askAgain } ?? true
+            return askedAt[node].map { now - $0 >= Self.retryInterval } ?? true
         }
         if let lost { askedAt[lost] = now }
         return lost

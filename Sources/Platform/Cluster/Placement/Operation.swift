@@ -1,6 +1,6 @@
 public import Primitives
 
-/// Something long that the meta group does step by step: each step moves one group.
+/// A long-running change that the meta group carries out in steps. Each step moves one group.
 public struct Operation: Sendable, Equatable {
     public enum Kind: UInt8, Sendable, Equatable {
         case move = 1
@@ -13,22 +13,22 @@ public struct Operation: Sendable, Equatable {
         case waiting = 1
         case running = 2
         case done = 3
-        /// An operator's wish; what was done stays done.
+        /// Cancelled by an operator. Completed steps are not undone.
         case cancelled = 4
-        /// The group was somewhere else than the step took for granted.
+        /// The group was no longer on the nodes that the step expected.
         case overtaken = 5
     }
 
-    /// One group goes from these nodes to those.
+    /// Moves one group from one set of nodes to another.
     public struct Step: Sendable, Equatable {
         public let shard: ShardID
         public let from: [NodeID]
         public let to: [NodeID]
         public internal(set) var state = State.waiting
         public internal(set) var started = Instant.zero
-        /// When who is to come began to be given the log; zero before, and where nobody comes.
+        /// When the new replicas started to receive the log. Zero before that, and if there is no new replica.
         public internal(set) var learning = Instant.zero
-        /// When they had it, and the members began to be exchanged; zero before.
+        /// When they had caught up and the membership change started. Zero before that.
         public internal(set) var exchanging = Instant.zero
         public internal(set) var ended = Instant.zero
 
@@ -57,16 +57,16 @@ public struct Operation: Sendable, Equatable {
 
     public let number: UInt64
     public let kind: Kind
-    /// The node that is emptied, if that is what it is about.
+    /// The node that is drained or replaced, if any.
     public let node: NodeID?
     public let created: Instant
-    /// Steps that run at a time.
+    /// The number of steps that may run at a time.
     public let concurrent: Int
     public internal(set) var steps: [Step]
     public internal(set) var state = State.running
     public internal(set) var ended = Instant.zero
 
-    /// Its name at the interface.
+    /// The operation's id in the API.
     public var id: String { "op-\(number)" }
 
     package init(
@@ -135,11 +135,11 @@ extension Operation: WireValue {
     }
 }
 
-/// How far a group is that moves, as its leader tells.
+/// The stage of a group's move, as reported by its leader.
 public enum MoveStage: UInt8, Sendable, Equatable {
-    /// Who is to come is given the log, and has no vote yet.
+    /// The new replicas receive the log as learners, without a vote.
     case learning = 1
-    /// They have it; the members are exchanged, all at once.
+    /// The learners have caught up, and all members are exchanged in one change.
     case exchanging = 2
     /// The exchange is committed.
     case settled = 3

@@ -1,17 +1,17 @@
 public import Primitives
 
-/// An operation without its steps: what a list tells. All that are kept with all their steps would exceed a frame.
+/// An operation without its steps, for lists. All retained operations with their steps would exceed a frame.
 public struct OperationSummary: Sendable, Equatable {
     public let number: UInt64
     public let kind: Operation.Kind
-    /// The node that is emptied, if that is what it is about.
+    /// The node that is drained or replaced, if any.
     public let node: NodeID?
     public let created: Instant
-    /// Steps that run at a time.
+    /// The number of steps that may run at a time.
     public let concurrent: Int
     public let state: Operation.State
     public let ended: Instant
-    /// When one of its steps began, got on or ended last; zero before the first.
+    /// When one of its steps last started, progressed or ended; zero before the first one.
     public let moved: Instant
     /// Steps in each state, in the order of the states.
     private let counts: [Int]
@@ -28,9 +28,9 @@ public struct OperationSummary: Sendable, Equatable {
         counts = Operation.State.allCases.map { operation.steps(in: $0) }
     }
 
-    /// Its name at the interface.
+    /// The operation's id in the API.
     public var id: String { "op-\(number)" }
-    /// Steps in all.
+    /// The total number of steps.
     public var steps: Int { counts.reduce(0, +) }
 
     public func steps(in state: Operation.State) -> Int {

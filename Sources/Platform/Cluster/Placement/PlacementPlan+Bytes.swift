@@ -1,15 +1,15 @@
 package import Primitives
 
-/// Balance of bytes: where nodes keep as many replicas as each other, a large one and a small one change places.
+/// Balancing bytes: between nodes with equally many replicas, a large replica is swapped with a small one.
 extension PlacementPlan {
-    /// No shard counts for more: a petabyte.
+    /// The cap on a shard's size in these sums: a petabyte.
     static let sizeLimit: UInt64 = 1 << 50
-    /// A difference between two nodes that is worth no move, of what a node keeps on average: one in so many.
+    /// A difference between two nodes is ignored up to the average bytes per node divided by this number.
     private static let tolerance: UInt64 = 5
-    /// Nor is one that is less than this, in bytes.
+    /// A difference is also ignored up to this many bytes.
     private static let leastDifference: UInt64 = 64 << 20
 
-    /// A node that keeps more and one that keeps less.
+    /// A node that stores more bytes and one that stores fewer.
     private struct Pair: Hashable {
         let full: NodeID
         let empty: NodeID
@@ -24,7 +24,7 @@ extension PlacementPlan {
         let difference: UInt64
     }
 
-    /// What the replicas on a node come to.
+    /// Returns the total size of a node's replicas.
     package func bytes(on node: NodeID) -> UInt64 {
         guard !sizes.isEmpty else { return 0 }
         return map.shards.reduce(0) { sum, shard in
@@ -32,33 +32,33 @@ extension PlacementPlan {
         }
     }
 
-    /// Each exchange makes the sum of the squares of what nodes keep smaller, so that it comes to an end. Pairs of nodes
-    /// between which there is none are remembered until one of the two keeps something else.
+    /// Terminates because each exchange reduces the sum of the squares of the nodes' sizes. A pair of nodes without a
+    /// useful exchange is skipped until the replicas of one of them change.
     mutating func balanceBytes() {
         guard !sizes.isEmpty, members.count > 1 else { return }
-        var kept = Dictionary(
+        var stored = Dictionary(
             members.map { ($0.node, bytes(on: $0.node)) }, uniquingKeysWith: { first, _ in first })
-        let least = max(Self.leastDifference, kept.values.reduce(0, +) / UInt64(members.count) / Self.tolerance)
+        let least = max(Self.leastDifference, stored.values.reduce(0, +) / UInt64(members.count) / Self.tolerance)
         var exhausted: Set<Pair> = []
-        while let exchange = bestExchange(kept, above: least, &exhausted) {
+        while let exchange = bestExchange(stored, above: least, &exhausted) {
             let (full, empty) = (exchange.pair.full, exchange.pair.empty)
             replace(full, by: empty, in: exchange.large)
             replace(empty, by: full, in: exchange.small)
             let moved = sizes[Int(exchange.large.number)] - sizes[Int(exchange.small.number)]
-            kept[full, default: 0] -= moved
-            kept[empty, default: 0] += moved
+            stored[full, default: 0] -= moved
+            stored[empty, default: 0] += moved
             exhausted = exhausted.filter { Set([$0.full, $0.empty]).isDisjoint(with: [full, empty]) }
         }
     }
 
-    /// Of the two nodes that are furthest apart, if there is one for them.
+    /// Returns an exchange for the most unequal pair of nodes that has one.
     private func bestExchange(
-        _ kept: [NodeID: UInt64], above least: UInt64, _ exhausted: inout Set<Pair>
+        _ stored: [NodeID: UInt64], above least: UInt64, _ exhausted: inout Set<Pair>
     ) -> Exchange? {
-        let ordered = members.map(\.node).sorted { (kept[$0] ?? 0, $0) < (kept[$1] ?? 0, $1) }
+        let ordered = members.map(\.node).sorted { (stored[$0] ?? 0, $0) < (stored[$1] ?? 0, $1) }
         for full in ordered.reversed() {
             for empty in ordered {
-                let difference = (kept[full] ?? 0) - min(kept[full] ?? 0, kept[empty] ?? 0)
+                let difference = (stored[full] ?? 0) - min(stored[full] ?? 0, stored[empty] ?? 0)
                 guard difference > least else { break }
                 let pair = Pair(full: full, empty: empty)
                 if exhausted.contains(pair) { continue }
@@ -79,7 +79,7 @@ extension PlacementPlan {
                 guard one > other, one - other < difference else { continue }
                 let moved = 2 * (one - other)
                 let left = moved > difference ? moved - difference : difference - moved
-                // What is gained has to be worth what is copied.
+                // The gain must be worth the bytes that are copied.
                 guard left < difference, 2 * (difference - left) >= one + other, left < best?.difference ?? .max
                 else { continue }
                 best = Exchange(pair: pair, large: large, small: small, difference: left)
@@ -88,7 +88,7 @@ extension PlacementPlan {
         return best
     }
 
-    /// Shards that may go from one node to another as zones allow it.
+    /// Returns the shards that the zone rules allow to move from one node to the other.
     private func candidates(from node: NodeID, to other: NodeID) -> [ShardID] {
         let isSameZone = zone(node) == zone(other)
         return map.shards.filter { shard in

@@ -1,13 +1,13 @@
 package import Primitives
 
-/// Where the groups of a cluster should be, as far as possible where they are: a pure function of the map.
+/// Computes where a cluster's groups should be, with as few moves as possible. It is a pure function of the map.
 ///
-/// First what must be: no replica on a node that is to be empty, as many copies as there should be, no two in a zone while
-/// another zone has room. Then, when it is asked to balance, as many replicas on each node as on any other, and as many to
-/// lead, give or take one, and where sizes are known about as many bytes. Each step is the smallest that helps, so that
-/// nothing moves without need; ties go by name and number, so that the same map gives the same plan.
+/// The plan first meets the constraints: no replica on a draining node, the required number of replicas, and no two in
+/// one zone while another zone can take one. If asked to balance, it then equalizes the nodes' numbers of replicas and
+/// of leaders to within one, and roughly equalizes their bytes if sizes are known. Each step is the smallest that
+/// helps, so nothing moves needlessly. Ties are broken by name and number, so the same map gives the same plan.
 package struct PlacementPlan {
-    /// The nodes of each group, by its number; the first should lead.
+    /// The nodes of each group, by its number; the first is the preferred leader.
     package private(set) var places: [[NodeID]]
     let map: ShardMap
     let members: [ClusterMember]
@@ -18,15 +18,15 @@ package struct PlacementPlan {
     private var leaders: [NodeID: Int] = [:]
 
     /// - Parameters:
-    ///   - map: as it is, with what moves at its target.
-    ///   - avoided: nodes to be emptied, beside those that drain.
-    ///   - sizes: bytes of each shard, by its number, for balance; fewer than there are shards: not known.
-    ///   - balances: false to do only what must be.
+    ///   - map: the current map. Groups that are moving count as being at their targets.
+    ///   - avoided: nodes to vacate, in addition to the draining ones.
+    ///   - sizes: the bytes of each shard, by shard number. They are ignored unless there is one for each shard.
+    ///   - balances: false to meet only the constraints.
     package init(_ map: ShardMap, avoiding avoided: Set<NodeID> = [], sizes: [UInt64] = [], balances: Bool) {
         self.map = map
         self.sizes = sizes.count == Int(map.shardCount) ? sizes.map { min($0, Self.sizeLimit) } : []
         members = map.members.filter { !$0.isDraining && !avoided.contains($0.node) }
-        // A node that has not said where it is counts as a zone of its own.
+        // A node without a zone counts as a zone of its own.
         zones = Dictionary(
             map.members.map { ($0.node, $0.zone.isEmpty ? "node \($0.node)" : "zone \($0.zone)") },
             uniquingKeysWith: { first, _ in first })
@@ -38,7 +38,7 @@ package struct PlacementPlan {
             spread(group)
         }
         guard balances else { return }
-        // What changes places for its size can open the way for a move that zones forbade.
+        // A swap by size can enable a move that the zone rules forbade before.
         repeat {
             balanceReplicas()
             balanceBytes()
@@ -55,7 +55,7 @@ package struct PlacementPlan {
         }
     }
 
-    // MARK: counts
+    // MARK: Counts
 
     private mutating func count() {
         for member in map.members {
@@ -70,7 +70,7 @@ package struct PlacementPlan {
         if let first = place.first { leaders[first, default: 0] += sign }
     }
 
-    /// The meta group and the key store are two of many: they count for nothing.
+    /// The meta group and the key store are only two groups among many, so they are not counted for balance.
     mutating func set(_ group: ShardID, to place: [NodeID]) {
         if group < map.meta { count(places[Int(group.number)], -1) }
         places[Int(group.number)] = place
@@ -83,7 +83,7 @@ package struct PlacementPlan {
     /// Replicas that share their zone with another one of the group.
     func crowding(_ place: [NodeID]) -> Int { place.count - Set(place.map(zone)).count }
 
-    /// The best node to take a replica beside these: in another zone, with few replicas.
+    /// Returns the best node for a replica in addition to these: preferably in another zone, and with few replicas.
     private func candidate(beside rest: [NodeID]) -> NodeID? {
         let taken = Set(rest.map(zone))
         return members.map(\.node).filter { !rest.contains($0) }.min { left, right in
@@ -93,22 +93,22 @@ package struct PlacementPlan {
         }
     }
 
-    // MARK: what must be
+    // MARK: Constraints
 
     private mutating func vacate(_ group: ShardID) {
         for node in places[Int(group.number)] where !isEligible(node) {
             let rest = places[Int(group.number)].filter { $0 != node }
-            if let heir = candidate(beside: rest) {
-                set(group, to: rest + [heir])
+            if let successor = candidate(beside: rest) {
+                set(group, to: rest + [successor])
             } else {
-                // Without another node for it the replica stays, and leads only when nobody else can; but nobody is
-                // lost without one that only learns.
+                // No other node can take the replica, so it stays, as the last choice for leader. One that would only
+                // be a learner is not needed, and is dropped.
                 set(group, to: rest.count == 1 && copies == 1 ? rest : rest + [node])
             }
         }
     }
 
-    /// Copies of each group: two nodes keep one with a vote and one that learns.
+    /// The number of replicas of each group. A cluster of two nodes has one voter and one learner.
     private var copies: Int {
         map.replicationFactor == 1 && members.count == 2 && map.members.count == 2
             ? 2 : min(map.replicationFactor, members.count)
@@ -130,7 +130,7 @@ package struct PlacementPlan {
         }
     }
 
-    /// The place with one replica on another node; who should lead goes last.
+    /// Returns the placements that have one replica on another node. Moving the preferred leader comes last.
     private func swaps(of place: [NodeID]) -> [[NodeID]] {
         place.indices.reversed().compactMap { position in
             var rest = place
@@ -140,7 +140,7 @@ package struct PlacementPlan {
         }
     }
 
-    // MARK: balance
+    // MARK: Balance
 
     private mutating func balanceReplicas() {
         while let (group, place) = bestReplicaMove { set(group, to: place) }
@@ -165,7 +165,7 @@ package struct PlacementPlan {
             var next = place
             next[position] = empty
             guard crowding(next) <= crowding(place) else { continue }
-            // Whoever follows is cheaper to move than whoever leads.
+            // A follower is cheaper to move than a leader.
             if position > 0 { return (group, next) }
             found = found ?? (group, next)
         }
@@ -174,14 +174,15 @@ package struct PlacementPlan {
 
     private mutating func balanceLeaders() {
         while let path = leaderPath {
-            for (group, heir) in path {
+            for (group, successor) in path {
                 let place = places[Int(group.number)]
-                set(group, to: [heir] + place.filter { $0 != heir })
+                set(group, to: [successor] + place.filter { $0 != successor })
             }
         }
     }
 
-    /// Hand-overs, each to a node that keeps the shard, from a node that leads many to one that leads at least two fewer.
+    /// A chain of leadership transfers, each to a node that hosts the shard, from the node that leads the most shards
+    /// to one that leads at least two fewer.
     private var leaderPath: [(ShardID, NodeID)]? {
         let nodes = members.map(\.node)
         guard let most = nodes.max(by: { (leaders[$0] ?? 0, $1) < (leaders[$1] ?? 0, $0) }) else { return nil }
@@ -191,10 +192,10 @@ package struct PlacementPlan {
             let node = frontier.removeFirst()
             if (leaders[most] ?? 0) - (leaders[node] ?? 0) > 1 { return path(to: node, from: most, reached) }
             for group in map.shards where places[Int(group.number)].first == node {
-                for heir in places[Int(group.number)].dropFirst()
-                where heir != most && reached[heir] == nil && isEligible(heir) {
-                    reached[heir] = (node, group)
-                    frontier.append(heir)
+                for successor in places[Int(group.number)].dropFirst()
+                where successor != most && reached[successor] == nil && isEligible(successor) {
+                    reached[successor] = (node, group)
+                    frontier.append(successor)
                 }
             }
         }

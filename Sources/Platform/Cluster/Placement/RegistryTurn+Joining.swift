@@ -1,24 +1,24 @@
 internal import Primitives
 
-/// Nodes that come, and what is known of those that are there.
+/// Joining nodes, and the profiles of members.
 extension RegistryTurn {
     mutating func announce(_ node: NodeID, _ profile: NodeProfile, _ map: ShardMap) -> ClusterReply {
         guard let member = map.member(node) else { return .refused(.unknownNode) }
-        // Who comes with another disk has forgotten what it promised.
+        // A node with a different disk has lost its votes and acknowledged entries.
         guard member.profile.disk == 0 || member.profile.disk == profile.disk else { return .refused(.otherDisk) }
         guard profile.formats.contains(map.floor) else { return .refused(.outsideFloor) }
         var next = profile
         let isFree = isAddressFree(profile.address, for: node, map)
-        // The rest holds all the same: above all which disk it has.
+        // Accept the rest of the profile anyway, above all the disk number.
         if !isFree { next.address = member.profile.address }
         if member.profile != next { log(.announced(node, next)) }
         return isFree ? .done : .refused(.addressTaken)
     }
 
-    /// Asked again after an answer that was lost, it gives the same one.
+    /// A retry after a lost reply gets the same reply.
     mutating func join(_ node: NodeID, _ profile: NodeProfile, _ digest: [UInt8], _ map: ShardMap) -> ClusterReply {
         if let member = map.member(node) {
-            // A founder that has not said yet which disk it has.
+            // A founder that has not announced its disk yet.
             if member.profile.disk == 0 { return .refused(.notFounded) }
             return member.profile.disk == profile.disk ? .map(map) : .refused(.nameTaken)
         }
@@ -34,7 +34,7 @@ extension RegistryTurn {
         return .map(state.map)
     }
 
-    /// Who is being emptied may be gone, and another node on its machine.
+    /// A draining node's address counts as free: that node may be gone, with a new one on its machine.
     private func isAddressFree(_ address: String, for node: NodeID, _ map: ShardMap) -> Bool {
         address.isEmpty || !map.members.contains { $0.node != node && !$0.isDraining && $0.profile.address == address }
     }

@@ -1,12 +1,14 @@
 public import Primitives
 
-/// Which nodes keep which shard: the desired state, as the meta group decides it (architecture, section 2).
+/// Which nodes host which shard: the desired state, as decided by the meta group (decision 0013).
 ///
-/// A group's own committed configuration is the truth about its replicas; its leader brings that in line with the map. A
-/// value, with an epoch that rises with each change: who has a later one has the right one. Beside the shards there are two
-/// groups more: the meta group, which keeps the registry of the cluster and whose number is the count of the shards, and behind it the key store.
+/// A group's own committed configuration is authoritative for its replicas, and its leader brings it in line with the
+/// map. The map's epoch rises with each change, so the map with the higher epoch wins.
+///
+/// There are two groups in addition to the shards. The meta group hosts the cluster's registry, and its number is the
+/// shard count. The key store has the next number.
 public struct ShardMap: Sendable, Equatable {
-    /// The most nodes that a cluster may ever have had.
+    /// The maximum number of members.
     public static let memberLimit = 4_096
     /// The most groups: 1,024 shards, the meta group and the key store.
     public static let groupLimit = 1_026
@@ -14,9 +16,9 @@ public struct ShardMap: Sendable, Equatable {
     /// Rises by one with each change; 1 when the cluster is founded.
     public package(set) var epoch: UInt64
     public let shardCount: UInt32
-    /// Copies of each shard, as far as there are nodes.
+    /// The number of replicas of each shard, if there are enough nodes.
     public package(set) var replicationFactor: Int
-    /// Names the cluster as it was founded: two nodes with different foundings never talk.
+    /// A hash of the cluster's founding configuration. Nodes with different values never connect.
     public let founding: UInt64
     /// The version floor, which selects the format that nodes write. It is in every member's range, and only rises.
     public package(set) var floor: UInt32
@@ -24,11 +26,11 @@ public struct ShardMap: Sendable, Equatable {
     public package(set) var members: [ClusterMember]
     /// The number that the next node gets; numbers are never used again.
     package var nextNumber: UInt32
-    /// By the number of the group.
+    /// Indexed by group number.
     package var places: [ShardPlace]
 
-    /// A cluster as it is founded: the replicas of shard `s` are the nodes from `s mod n` on, in order of their names, and
-    /// the other groups are kept by the first.
+    /// Creates the map of a new cluster. The replicas of shard `s` are on the nodes from `s mod n` on, in order of
+    /// their names. The other groups are on the first nodes.
     /// - Parameters:
     ///   - shardCount: a power of two from 1 to 1,024.
     ///   - replicationFactor: at most the number of nodes.
@@ -55,7 +57,7 @@ public struct ShardMap: Sendable, Equatable {
         }
     }
 
-    /// Three copies from three nodes on, one below (architecture, section 3).
+    /// Three replicas for three nodes or more, otherwise one.
     public static func defaultReplicationFactor(nodes: Int) -> Int { nodes >= 3 ? 3 : 1 }
 
     /// Returns this initial map at a newer format, with the next epoch so that the other founders adopt it.
@@ -66,11 +68,11 @@ public struct ShardMap: Sendable, Equatable {
         return map
     }
 
-    // MARK: groups
+    // MARK: Groups
 
     /// The group of the cluster's registry.
     public var meta: ShardID { ShardID(shardCount) }
-    /// The group of the customers' keys: no other log has them.
+    /// The group that stores the customers' keys. No other log contains them.
     public var keyStore: ShardID { ShardID(shardCount + 1) }
     /// The shards of entities.
     public var shards: [ShardID] { (0..<shardCount).map { ShardID($0) } }
@@ -78,7 +80,7 @@ public struct ShardMap: Sendable, Equatable {
     public var groups: [ShardID] { (0...keyStore.number).map { ShardID($0) } }
     public var groupCount: Int { Int(shardCount) + 2 }
 
-    /// False for a number that no group has; peers may send any.
+    /// Whether a group with this number exists. A peer can send any number.
     public func has(_ group: ShardID) -> Bool { group.number < places.count }
 
     public func shard(of entity: EntityID) -> ShardID {
@@ -89,7 +91,7 @@ public struct ShardMap: Sendable, Equatable {
         }
     }
 
-    // MARK: nodes
+    // MARK: Nodes
 
     /// The names of all nodes, in order.
     public var nodes: [NodeID] { members.map(\.node) }
@@ -97,29 +99,29 @@ public struct ShardMap: Sendable, Equatable {
     public func member(_ node: NodeID) -> ClusterMember? { members.first { $0.node == node } }
     func member(number: UInt32) -> ClusterMember? { members.first { $0.number == number } }
 
-    /// Without a copy of the whole member.
+    /// Avoids copying the whole member.
     private func node(number: UInt32) -> NodeID? {
         members.indices.first { members[$0].number == number }.map { members[$0].node }
     }
 
-    // MARK: replicas
+    // MARK: Replicas
 
     package func place(of group: ShardID) -> ShardPlace { places[Int(group.number)] }
 
-    /// The nodes that keep a group, as far as the registry has heard; the first one leads it when all is well.
+    /// Returns the nodes that host a group, as last reported to the registry. The first is the preferred leader.
     public func replicas(of group: ShardID) -> [NodeID] { has(group) ? nodes(place(of: group).replicas) : [] }
 
-    /// The nodes that are to keep a group which moves; nil when it does not.
+    /// Returns the nodes that a group is moving to, or nil if it is not moving.
     public func target(of group: ShardID) -> [NodeID]? {
         has(group) ? place(of: group).target.map { nodes($0) } : nil
     }
 
     func nodes(_ names: [ReplicaName]) -> [NodeID] { names.compactMap { node(number: $0.number) } }
 
-    /// Whether a node keeps a group, is to, or may still be counted on.
+    /// Whether a node hosts a group, is a target of its move, or may still be a voter after a cancelled move.
     public func hosts(_ node: NodeID, _ group: ShardID) -> Bool { replica(of: node, in: group) != nil }
 
-    /// The replica of a node in a group, which it keeps or is to keep.
+    /// Returns the name of a node's current or future replica in a group.
     package func replica(of node: NodeID, in group: ShardID) -> ReplicaName? {
         guard has(group), let index = members.indices.first(where: { members[$0].node == node }) else { return nil }
         let number = members[index].number
@@ -128,18 +130,18 @@ public struct ShardMap: Sendable, Equatable {
             ?? place.leaving.first { $0.number == number }
     }
 
-    /// Whether a node that keeps a group has a vote there.
+    /// Whether a node's replica of a group is a voter.
     public func votes(_ node: NodeID, in group: ShardID) -> Bool {
         let replicas = replicas(of: group)
         return replicas.prefix(ShardPlace.voters(of: replicas.count)).contains(node)
     }
 
-    /// Whether a group can decide nothing without this node, whatever the others keep.
+    /// Whether this node is the group's only voter, so that the group can decide nothing without it.
     public func isOnlyVoter(_ node: NodeID, in group: ShardID) -> Bool {
         replicas(of: group).filter { votes($0, in: group) } == [node]
     }
 
-    /// The node that leads a shard when all is well.
+    /// Returns the node that should lead a group when all nodes are healthy.
     public func preferredLeader(of group: ShardID) -> NodeID? {
         guard has(group) else { return nil }
         for replica in places[Int(group.number)].replicas {
@@ -150,34 +152,33 @@ public struct ShardMap: Sendable, Equatable {
 
     public func preferredLeader(of entity: EntityID) -> NodeID? { preferredLeader(of: shard(of: entity)) }
 
-    /// The groups that a node keeps or is to keep, the meta group and the key store among them.
+    /// Returns the groups that a node hosts or will host, including the meta group and the key store.
     public func groups(on node: NodeID) -> [ShardID] { groups.filter { hosts(node, $0) } }
 }
 
-/// Where a group is to be.
+/// The placement of one group.
 package struct ShardPlace: Sendable, Equatable, WireValue {
     /// The most replicas of a group.
     package static let replicaLimit = 16
 
-    /// Who founded it: the first configuration of its group.
+    /// The founding replicas, which form the group's first configuration.
     package let founders: [ReplicaName]
-    /// The number of the last decision about it, which its group's configurations carry; 0 as founded.
+    /// The number of the latest placement decision, which the group's configurations carry. Initially 0.
     package var decision: UInt64 = 0
-    /// Who keeps it, as its leader has confirmed; the first should lead.
+    /// The replicas, as confirmed by the group's leader. The first is the preferred leader.
     package var replicas: [ReplicaName]
-    /// Who is to keep it, while it moves.
+    /// The replicas that the group is moving to, during a move.
     package var target: [ReplicaName]?
-    /// Who was to keep it by a decision that was withdrawn, and may be one of its voters until the leader has confirmed
-    /// otherwise.
+    /// The new replicas of a cancelled move. They may be voters until the leader confirms otherwise.
     package var leaving: [ReplicaName] = []
 
-    /// How many of so many replicas have a vote. Of two only the first: two voters would have to agree, so that a group of
-    /// them would stand still with either one. The second learns (decision 0015).
+    /// Returns how many of `count` replicas are voters. Of two, only the first is: with two voters, the loss of either
+    /// would stop the group. The second is a learner (decision 0015).
     package static func voters(of count: Int) -> Int { count == 2 ? 1 : count }
 
-    /// Who has a vote when the place is as it should be.
+    /// The voters once the group has reached its target.
     var voters: ArraySlice<ReplicaName> { Self.voters(of: target ?? replicas) }
-    /// Who learns then.
+    /// The learners once the group has reached its target.
     var learners: ArraySlice<ReplicaName> { Self.learners(of: target ?? replicas) }
 
     private static func voters(of names: [ReplicaName]) -> ArraySlice<ReplicaName> {
@@ -187,8 +188,8 @@ package struct ShardPlace: Sendable, Equatable, WireValue {
         names.dropFirst(voters(of: names.count))
     }
 
-    /// Who else keeps the group, is to, or may still, when that is one replica at most: nobody, or the one with which this
-    /// one shares a single vote. Nil when there are more.
+    /// Returns the group's other current, future and leaving replicas, if there is at most one: either none, or the one
+    /// with which this replica shares a single vote. Returns nil if there are more.
     func partners(of name: ReplicaName) -> [ReplicaName]? {
         let all = Set(replicas + (target ?? []) + leaving)
         return all.count <= 2 ? all.filter { $0 != name } : nil
@@ -217,13 +218,13 @@ package struct ShardPlace: Sendable, Equatable, WireValue {
     }
 }
 
-/// A replica of a group: the node by its number, and the decision that put it there. A node that comes back to a group
-/// comes back under another name, since it has forgotten what it promised.
+/// The name of a replica: its node's number and the decision that placed it. A node that returns to a group gets a new
+/// name, because it has lost its earlier votes and entries.
 package struct ReplicaName: Sendable, Hashable, WireValue {
     private static let numberBits: UInt64 = 16
 
     package let number: UInt32
-    /// 0 for those who founded the group.
+    /// 0 for the group's founders.
     package let decision: UInt64
 
     package init(number: UInt32, decision: UInt64) {
@@ -231,7 +232,7 @@ package struct ReplicaName: Sendable, Hashable, WireValue {
         self.decision = decision
     }
 
-    /// Both in one number, as consensus knows it.
+    /// Both parts in one number, which is the replica's id in Raft.
     var raw: UInt64 { decision << Self.numberBits | UInt64(number) }
 
     init(raw: UInt64) {
@@ -258,7 +259,7 @@ extension ShardMap: WireValue {
         writer.write(places)
     }
 
-    /// - Throws: ``WireError`` also for a map that no registry can have made.
+    /// - Throws: ``WireError``, also for a map that violates the registry's invariants.
     public init(from reader: inout ByteReader) throws(WireError) {
         let version = try reader.read(UInt8.self)
         guard version == Self.version else { throw .unknownTag("version of a shard map", Int(version)) }

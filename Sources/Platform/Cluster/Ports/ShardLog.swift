@@ -1,8 +1,8 @@
 public import Primitives
 
-/// A record that is committed: what it says has happened, on every replica.
+/// A committed record. Its effects hold on every replica.
 public struct CommittedRecord: Sendable, Equatable {
-    /// Its place in the shard's log, from 1; places may be missing, since the log has entries of its own.
+    /// The record's index in the shard's log, from 1. There can be gaps, because Raft has entries of its own.
     public let index: UInt64
     /// The term of the leader that appended it.
     public let term: UInt64
@@ -15,29 +15,29 @@ public struct CommittedRecord: Sendable, Equatable {
     }
 }
 
-/// What a log tells one of its shards, in the order in which it happened.
+/// An event that a log delivers to one of its shards, in order.
 public enum ShardLogEvent: Sendable, Equatable {
-    /// The committed state as of an index; whatever the shard had before is replaced.
+    /// The committed state as of an index. It replaces the shard's state.
     case restored(index: UInt64, state: [UInt8])
     /// In the order of the log, each record once.
     case committed([CommittedRecord])
-    /// From here on this replica leads: all that was committed before has been told, and nobody led meanwhile.
+    /// This replica now leads. All earlier committed records have been delivered, and no other replica has led since.
     case leading(term: UInt64)
-    /// This replica no longer leads. What it appended may yet be committed, or never.
+    /// This replica no longer leads. The records that it appended may or may not be committed later.
     case following
-    /// The committed state is wanted as it stands now, after everything up to this index: see
+    /// Requests the current committed state, which includes everything up to this index. See
     /// ``ShardLog/snapshot(_:of:through:)``.
     case snapshotWanted(through: UInt64)
-    /// The leadership stood at a moment after this question was asked.
+    /// This replica was still the leader at some moment after it requested this round.
     case confirmed(round: UInt64)
 }
 
-/// A map that a log follows from now on, and what of it concerns its node.
+/// A map that the log has adopted, with the resulting changes for its node.
 public struct Placing: Sendable {
     public let map: ShardMap
-    /// Groups that the node keeps now and did not before: they can be opened.
+    /// The groups that are new on this node, and can now be opened.
     public let opened: [ShardID]
-    /// Groups that it keeps no more: nothing is told of them.
+    /// The groups that the node no longer hosts. They get no more events.
     public let closed: [ShardID]
 
     public init(map: ShardMap, opened: [ShardID] = [], closed: [ShardID] = []) {
@@ -47,14 +47,14 @@ public struct Placing: Sendable {
     }
 }
 
-/// What a log tells its node; called on any loop.
+/// The callbacks from a log to its node. They run on any loop.
 public struct ShardLogListener: Sendable {
-    /// Other nodes than before lead these shards.
+    /// These shards have new leaders.
     public var leadersChanged: @Sendable (Set<ShardID>) -> Void
-    /// A newer map is followed; told in order.
+    /// The log has adopted a newer map. Maps arrive in order.
     public var placed: @Sendable (Placing) -> Void
-    /// How far a group that is led here is on its way to where a decision wants it. That it is there is told again and
-    /// again until the map shows it.
+    /// A group that this node leads has reached a stage of a placement decision. The final stage is reported
+    /// repeatedly, until the map reflects it.
     public var reached: @Sendable (ShardID, MoveStage, _ decision: UInt64) -> Void
 
     public init(
@@ -68,10 +68,10 @@ public struct ShardLogListener: Sendable {
     }
 }
 
-/// All that the committed records of a shard amount to.
+/// The state that results from a shard's committed records.
 public struct CommittedState: Sendable, Equatable {
     public let bytes: [UInt8]
-    /// The parts of the archive that belong to it; files hold them.
+    /// The archive parts that belong to the state. They are stored in files.
     public let parts: Range<UInt64>
     /// The same for the feed and the history.
     public let laterSeries: [Range<UInt64>]
@@ -81,61 +81,64 @@ public struct CommittedState: Sendable, Equatable {
     }
 }
 
-/// Orders the records of shards and keeps them: one copy in memory, or the replicated log.
+/// Orders and stores the records of shards. It is either a single copy in memory or the replicated log.
 public protocol ShardLog: AnyObject, Sendable {
-    /// Opens a shard. First come its committed records; it leads when told so.
-    /// - Parameter tell: called in order, on any loop.
+    /// Opens a shard. The shard first receives its committed records, and leads only after a `leading` event.
+    /// - Parameter tell: receives the events in order, on any loop.
     func open(_ shard: ShardID, tell: @escaping @Sendable (ShardLogEvent) -> Void)
 
-    /// Appends a record of the leader of this term; one that leads no more appends nothing and hears of it.
-    /// - Parameter isAwaited: the other replicas are told of its commit at once, since somebody waits there.
-    /// - Returns: the index when the record, and with it every earlier one, is committed already; it is then not told.
+    /// Appends a record for the leader of this term. If the replica no longer leads, nothing is appended and it gets a
+    /// `following` event.
+    /// - Parameter isAwaited: whether to announce the commit to the other replicas at once, because a client waits
+    ///   there.
+    /// - Returns: the index, if this record and all earlier ones are already committed. No event is then delivered for
+    ///   it.
     func append(_ record: [UInt8], to shard: ShardID, term: UInt64, isAwaited: Bool) -> UInt64?
 
-    /// Asks whether this replica still leads in this term.
-    /// - Returns: true when that is certain at once; otherwise ``ShardLogEvent/confirmed(round:)`` follows, or the shard
-    ///   hears that it leads no more.
+    /// Checks that this replica still leads in this term.
+    /// - Returns: true if that is certain at once. Otherwise either ``ShardLogEvent/confirmed(round:)`` or `following`
+    ///   is delivered later.
     func confirm(_ round: UInt64, of shard: ShardID, term: UInt64) -> Bool
 
-    /// The answer to ``ShardLogEvent/snapshotWanted(through:)``.
+    /// The reply to ``ShardLogEvent/snapshotWanted(through:)``.
     func snapshot(_ state: CommittedState, of shard: ShardID, through index: UInt64)
 
-    /// This replica's state differs from its leader's, or is the same again.
+    /// Reports that this replica's state differs from its leader's, or matches it again.
     func compared(_ shard: ShardID, differs: Bool)
 
     /// The node that leads a shard, as far as this one knows.
     func leader(of shard: ShardID) -> NodeID?
-    /// A node says that it does not lead a shard, and who does, if it knows.
+    /// Reports that a node has denied leading a shard, with the leader that it named, if any.
     func denied(_ shard: ShardID, by node: NodeID, leader: NodeID?)
 
-    /// Begins to work. A log with one copy needs none of this.
-    /// - Parameters:
-    ///   - send: to another node; snapshots go on a link of class bulk, all else on one of class control.
+    /// Starts the log. A log with a single copy does not need this.
+    /// - Parameter send: sends a frame to another node. Snapshots use the bulk link, and everything else the control
+    ///   link.
     func start(send: @escaping @Sendable (Frame, NodeID) -> Bool, telling listener: ShardLogListener)
-    /// Follows a map of the registry, if it is newer than the one that is followed.
+    /// Adopts a map from the registry, if it is newer than the current one.
     func follow(_ map: ShardMap)
-    /// Ends the work; nothing is told any more.
+    /// Stops the log. No further events are delivered.
     func stop()
     func received(_ frame: Frame, from peer: NodeID)
     func linkChanged(_ peer: NodeID, isUp: Bool)
-    /// This node and others have no answer from a peer: a hint to look for other leaders, no more.
+    /// Reports that neither this node nor others get a response from a peer. It is only a hint to look for new leaders.
     func suspected(_ peer: NodeID)
-    /// Others reach this peer and this node has not for a while, so others had better lead; nil when that is over.
+    /// Reports a peer that only other nodes can reach, so that they should lead instead. Nil ends that condition.
     func missesLink(to peer: NodeID?)
 
-    /// Removes what the node's disk holds beside the present state of its groups. It takes a while: the same order is
-    /// given again until it is done.
-    /// - Parameter answer: told whether it is; called back on any loop.
+    /// Deletes everything on the node's disk except the current state of its groups. This takes a while, so the caller
+    /// repeats the same order until it is complete.
+    /// - Parameter answer: receives whether the purge is complete, on any loop.
     func purge(_ order: PurgeOrder, _ answer: @escaping @Sendable (Bool) -> Void)
-    /// This node is about to stop: it hands over what it leads, and takes nothing more while another can.
+    /// Prepares to stop: transfers this node's leaderships, and takes no new ones while another node can.
     func drain()
-    /// What is known of the shards that are kept here; called back on any loop.
+    /// Reports the status of the shards hosted here. `body` runs on any loop.
     func report(_ body: @escaping @Sendable ([ShardReport]) -> Void)
-    /// The log in figures; called back on any loop.
+    /// Reports the log's metrics. `body` runs on any loop.
     func figures(_ body: @escaping @Sendable (LogFigures) -> Void)
-    /// Hands a shard that is led here over to another node that keeps it, if that one is ready: it holds nearly everything
-    /// and has been heard of lately. Otherwise nothing happens.
-    /// - Parameter begun: told whether it has begun; called back on any loop.
+    /// Transfers the leadership of a shard to another of its nodes, if that node is nearly up to date and has responded
+    /// recently. Otherwise does nothing.
+    /// - Parameter begun: receives whether the transfer has started, on any loop.
     func transfer(_ shard: ShardID, to heir: NodeID, begun: @escaping @Sendable (Bool) -> Void)
 }
 

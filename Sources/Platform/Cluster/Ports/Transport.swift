@@ -1,12 +1,12 @@
 public import Primitives
 
-/// The connections between two nodes, kept apart so that one kind of traffic never waits behind another.
+/// The separate connections between two nodes, so that one kind of traffic never waits for another.
 public enum LinkClass: UInt8, Sendable, CaseIterable, CustomStringConvertible {
-    /// Pings, later consensus ticks and gossip: on a thread that runs no entity code.
+    /// Pings, Raft messages and gossip, on a thread that runs no entity code.
     case control = 0
     /// Calls, replies, streams and soft messages.
     case calls = 1
-    /// Event feeds, later snapshots.
+    /// Published events and snapshots.
     case bulk = 2
 
     public var description: String {
@@ -18,12 +18,12 @@ public enum LinkClass: UInt8, Sendable, CaseIterable, CustomStringConvertible {
     }
 }
 
-/// What two nodes tell each other before a link is up. Checked on both sides; a difference refuses the link.
+/// The handshake that two nodes exchange before a link is up. Both sides check it, and refuse the link on a mismatch.
 public struct Hello: WireValue, Equatable {
     public var cluster: String
     public var node: NodeID
     public var linkClass: LinkClass
-    /// New at each start without a log; peers close what an older incarnation held (forced recovery).
+    /// Changes at each start without a log. Peers then release what the previous incarnation held (forced recovery).
     public var incarnation: UInt64
     /// Hash of the method table and of the founding. It is the same in every release.
     public var methodTable: UInt64
@@ -86,14 +86,14 @@ public struct Hello: WireValue, Equatable {
 }
 
 /// Carries frames between nodes, real (TLS) or simulated. One link per peer and class, used both ways; the node with
-/// the lower id dials. Order holds inside a link; nothing holds between links.
+/// the lower id dials. Frames are ordered within a link, but not across links.
 public protocol Transport: AnyObject, Sendable {
     /// Queues a frame on a link. Thread-safe; never blocks.
     /// - Returns: false when no link is up or its buffer is full: then nothing was sent.
     func send(_ frame: Frame, to peer: NodeID, on linkClass: LinkClass) -> Bool
-    /// Links to these nodes are wanted from now on, and to no others.
+    /// Sets the nodes to which links are maintained, and drops all other links.
     func follow(_ members: [ClusterMember])
-    /// What happened to the links since the start.
+    /// The links' metrics since the start.
     var linkFigures: LinkFigures { get }
 }
 
@@ -103,19 +103,19 @@ extension Transport {
     public var linkFigures: LinkFigures { LinkFigures() }
 }
 
-/// What the transport tells the node. Called on the link's own loop; each call returns quickly.
+/// The callbacks from the transport to the node. They run on the link's own loop, and must return quickly.
 public protocol TransportDelegate: AnyObject, Sendable {
     /// The range that the node offers in a handshake (``Hello/formats``).
     var formats: FormatRange { get }
     /// The link is up: the peer's certificate, name and hello agree.
     func linkUp(_ peer: Hello)
-    /// The link is gone; everything in flight on it may or may not have arrived.
+    /// The link is down. Frames that were in flight on it may or may not have arrived.
     func linkDown(_ peer: NodeID, _ linkClass: LinkClass, reason: String)
     /// Frames in the order of their link; never `hello`, `welcome`, `refusal`, `ping` or `pong`.
     func received(_ frames: [Frame], from peer: NodeID, on linkClass: LinkClass)
-    /// A node whose certificate says what it says here wants to join.
+    /// Handles a request to join, from a node whose certificate matches the request.
     /// - Parameters:
-    ///   - digest: of the token that it shows.
+    ///   - digest: the digest of the token that the node presented.
     ///   - answer: called once, on any loop.
     func join(_ request: JoinRequest, digest: [UInt8], answer: @escaping @Sendable (JoinAnswer) -> Void)
 }
@@ -123,7 +123,7 @@ public protocol TransportDelegate: AnyObject, Sendable {
 extension TransportDelegate {
     public var formats: FormatRange { .ours }
 
-    /// For a node that takes nobody in.
+    /// Refuses every request, for a node that admits no new members.
     public func join(_ request: JoinRequest, digest: [UInt8], answer: @escaping @Sendable (JoinAnswer) -> Void) {
         answer(.refused("this node takes nobody in"))
     }

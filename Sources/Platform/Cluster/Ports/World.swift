@@ -15,7 +15,7 @@ public protocol EntityLoop: AnyObject, Sendable {
     func schedule(after delay: TimeSpan, _ work: @escaping @Sendable () -> Void)
 }
 
-/// Everything that a node needs of the world, so that the simulator can be one.
+/// A node's environment: clocks, loops, log and storage. The simulator supplies its own.
 public struct NodeWorld: Sendable {
     /// Measures timeouts, elections and gossip.
     public let clock: any NodeClock
@@ -23,22 +23,22 @@ public struct NodeWorld: Sendable {
     public let entityClock: any NodeClock
     /// Shards are spread over these.
     public let loops: [any EntityLoop]
-    /// Runs no entity code: membership.
+    /// The loop for membership. It runs no entity code.
     public let control: any EntityLoop
     public let log: any ShardLog
-    /// Keeps what entities put aside; the same as the log's. Without one, the older part of that is lost.
+    /// Stores the entities' archives, and must be the log's storage. Without it, older archived entries are lost.
     public let snapshotStorage: (any SnapshotStorage)?
     /// How busy this node is, in thousandths.
     public let load: @Sendable () -> UInt16
-    /// What the log's disk has taken.
+    /// The metrics of the log's disk.
     public let disk: @Sendable () -> DiskFigures
-    /// When the certificate in use ends; nil where the node has none.
+    /// When the certificate in use expires; nil if the node has none.
     public let certificateEnds: @Sendable () -> Instant?
     /// Nil where the node has no machine of its own, as in the simulator.
     public let host: @Sendable () -> HostFigures?
-    /// Seals what entities put aside and not everybody may read.
+    /// Encrypts confidential data that entities archive.
     public let sealer: any Sealer
-    /// Seeds every random decision of the node; another at each start.
+    /// Seeds every random decision of the node. It differs at each start.
     public let seed: UInt64
 
     /// - Parameters:

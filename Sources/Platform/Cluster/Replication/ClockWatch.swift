@@ -1,15 +1,15 @@
 package import Primitives
 
-/// How far a node's clock is from those of the others, as their beats tell (architecture, section 3, "Time").
+/// Estimates how far a node's clock is from the other nodes' clocks, from the times in their beats (decision 0010).
 ///
-/// A message on its way makes its sender's clock look slower, never faster: of the samples of a while the largest is
-/// the nearest to the truth. A clock that was set back shows after that while.
+/// Network delay makes a sender's clock appear behind, never ahead, so the largest sample in a window is the most
+/// accurate. A clock that was set back is detected once the window has passed.
 package struct ClockWatch {
-    /// A node further from the median gives leadership up.
+    /// A node whose clock is further than this from the median gives up its leaderships.
     static let limit = TimeSpan.milliseconds(500)
-    /// It takes leadership again when it is nearer than this, so that one at the limit does not come and go.
+    /// The node may lead again below this distance. The hysteresis prevents flapping at the limit.
     static let returnLimit = TimeSpan.milliseconds(400)
-    /// Samples count for one to two of these.
+    /// A sample counts for one to two windows.
     static let window = TimeSpan.seconds(5)
 
     private struct Samples {
@@ -20,12 +20,12 @@ package struct ClockWatch {
 
     private var peers: [NodeID: Samples] = [:]
     package private(set) var isOff = false
-    /// How far the median of all clocks is ahead of this one, when it was last judged.
+    /// How far the median of all clocks was ahead of this one at the last check.
     private(set) var distance = TimeSpan.zero
 
     package init() {}
 
-    /// A peer's clock as its message says.
+    /// Records the time in a peer's message.
     package mutating func hear(_ clock: Instant, of peer: NodeID, at now: Instant) {
         let sample = clock - now
         guard var samples = peers[peer], now - samples.began < Self.window + Self.window else {
@@ -40,9 +40,9 @@ package struct ClockWatch {
         peers[peer] = samples
     }
 
-    /// Judges this node's clock.
-    /// - Parameter nodes: how many nodes the cluster has. Without word of a majority, or of two others at least, nothing
-    ///   is known, and the last verdict stands.
+    /// Checks this node's clock against the median.
+    /// - Parameter nodes: the size of the cluster. Without samples from at least two peers that form a majority with
+    ///   this node, the previous result stays.
     package mutating func judge(nodes: Int, at now: Instant) {
         let known = peers.values.filter { now - $0.began < Self.window + Self.window }
         guard known.count >= 2, 2 * (known.count + 1) > nodes else { return }
@@ -50,8 +50,8 @@ package struct ClockWatch {
         isOff = distance.microseconds.magnitude > (isOff ? Self.returnLimit : Self.limit).microseconds.magnitude
     }
 
-    /// Of an even number of values the middle one that is nearer to this node's own clock: it takes more than one other
-    /// to say that this one is wrong.
+    /// For an even count, takes the middle value that is closer to this node's clock, so that a single peer cannot
+    /// declare it wrong.
     private static func median(_ values: [TimeSpan]) -> TimeSpan {
         let sorted = values.sorted()
         let upper = sorted[sorted.count / 2]

@@ -1,9 +1,10 @@
 package import Primitives
 
-/// Shards of which somebody else is taken for the leader than before, until the node hears of it and says again what may be lost.
+/// Delays and batches the notifications that a shard's presumed leader has changed. On such a notification, the node
+/// retransmits what may have been lost.
 ///
-/// A guess that fails soon after the one before waits twice as long: while nobody leads, one guess follows the other, and each time
-/// every shard of the node says again what it has for all those shards.
+/// The delay doubles when a guess fails soon after the previous one. While a shard has no leader, the guesses follow
+/// each other quickly, and each makes all of the node's shards retransmit their messages for it.
 package struct Corrections: Sendable {
     package static let shortest = TimeSpan.milliseconds(300)
     package static let longest = TimeSpan.milliseconds(2_400)
@@ -15,13 +16,13 @@ package struct Corrections: Sendable {
 
     private var pauses: [ShardID: Pause] = [:]
     private var waiting: Set<ShardID> = []
-    /// When somebody comes to take: the earliest end of those that wait.
+    /// The time of the scheduled ``take(at:)``: the earliest end of a waiting shard's delay.
     private var takenAt: Instant?
 
     package init() {}
 
-    /// Somebody else is taken for the leader of this shard.
-    /// - Returns: when to come and take, if nobody comes in time for it.
+    /// Records that a shard's presumed leader has changed.
+    /// - Returns: when to call ``take(at:)``, unless a call is already scheduled early enough.
     package mutating func note(_ shard: ShardID, at now: Instant) -> Instant? {
         guard waiting.insert(shard).inserted else { return nil }
         var length = Self.shortest
@@ -33,8 +34,9 @@ package struct Corrections: Sendable {
         return end
     }
 
-    /// Whoever was to come at `moment` is here.
-    /// - Returns: the shards of which the node should hear now, and when to come again; nothing where somebody else came, or will.
+    /// Handles the call that was scheduled for `moment`.
+    /// - Returns: the shards to report to the node now, and the time of the next call. Both are empty if another call
+    ///   has superseded this one.
     package mutating func take(at moment: Instant) -> (shards: Set<ShardID>, next: Instant?) {
         guard takenAt == moment else { return ([], nil) }
         let due = waiting.filter { pauses[$0].map { $0.end <= moment } ?? true }

@@ -1,37 +1,37 @@
 internal import Primitives
 
-/// Whom a node takes for the leaders of groups: what its own replicas say, and where they cannot know, a guess that goes from
-/// one node to the next until somebody answers.
+/// A node's view of each group's leader. A local replica supplies it if it can. Otherwise it is a guess, which moves
+/// from node to node until one accepts.
 struct LeaderTable: Sendable {
-    /// So long a node is guessed that keeps no replica. One that stands still denies nothing, and would keep this node from
-    /// replicas that are long back.
+    /// How long a guess may stay on a node without a replica. A paused node sends no denial, and would otherwise stop
+    /// this node from trying replicas that have long been back.
     static let strayTime = TimeSpan.seconds(1)
 
     private let node: NodeID
-    private var heard: [NodeID?]
+    private var reported: [NodeID?]
     private var guessed: [NodeID?]
-    /// Groups that somebody will review.
+    /// The groups for which a review is scheduled.
     private var straying: Set<ShardID> = []
 
     init(node: NodeID, groups: Int) {
         self.node = node
-        heard = [NodeID?](repeating: nil, count: groups)
-        guessed = heard
+        reported = [NodeID?](repeating: nil, count: groups)
+        guessed = reported
     }
 
-    subscript(group: ShardID) -> NodeID? { heard[Int(group.number)] ?? guessed[Int(group.number)] }
+    subscript(group: ShardID) -> NodeID? { reported[Int(group.number)] ?? guessed[Int(group.number)] }
 
-    /// A replica here says who leads it, or that nobody does.
-    mutating func hear(_ leader: NodeID?, of group: ShardID) { heard[Int(group.number)] = leader }
+    /// Records the leader that a local replica reports, or that it knows none.
+    mutating func hear(_ leader: NodeID?, of group: ShardID) { reported[Int(group.number)] = leader }
 
     /// Brings the guess in line with the map.
-    /// - Parameter counts: whether a replica here is a member, and so hears of its leader.
-    /// - Returns: whether somebody else is guessed now.
+    /// - Parameter counts: whether a local replica is a member of the group, and therefore learns its leader.
+    /// - Returns: whether the guess has changed.
     mutating func review(_ group: ShardID, in map: ShardMap, counts: Bool) -> Bool {
         let place = Int(group.number)
         let known = guessed[place]
         straying.remove(group)
-        if !map.hosts(node, group) { heard[place] = nil }
+        if !map.hosts(node, group) { reported[place] = nil }
         if counts {
             guessed[place] = nil
         } else {
@@ -43,21 +43,23 @@ struct LeaderTable: Sendable {
         return !counts && guessed[place] != known
     }
 
-    /// Whether the guess has left the replicas, and nobody is to ``review(_:in:counts:)`` it yet; the caller is, then.
+    /// Returns true if the guess is a node without a replica and no review is scheduled. The caller must then schedule
+    /// ``review(_:in:counts:)``.
     mutating func beginsToStray(_ group: ShardID, from map: ShardMap) -> Bool {
         guard let guess = guessed[Int(group.number)], !map.hosts(guess, group) else { return false }
         return straying.insert(group).inserted
     }
 
-    /// A node that is guessed to lead does not, and may say who does.
-    /// - Returns: whether somebody else is guessed now.
+    /// Handles a denial from the guessed leader, which may name the real one.
+    /// - Returns: whether the guess has changed.
     mutating func deny(_ group: ShardID, by peer: NodeID, hint: NodeID?, in map: ShardMap) -> Bool {
         let place = Int(group.number)
-        // Who follows an old map may have to look everywhere.
+        // With an outdated map, the leader can be on any node.
         let replicas = map.replicas(of: group)
         let others = (replicas + map.nodes.filter { !replicas.contains($0) }).filter { $0 != node }
-        guard heard[place] == nil, guessed[place] == peer, !others.isEmpty else { return false }
-        // Who keeps no replica guesses, too: two of them would send this one back and forth between them.
+        guard reported[place] == nil, guessed[place] == peer, !others.isEmpty else { return false }
+        // Ignore the hint of a node without a replica. It is guessing too, and two such nodes could point at each other
+        // for ever.
         if let hint, hint != peer, others.contains(hint), replicas.contains(peer) {
             guessed[place] = hint
         } else {

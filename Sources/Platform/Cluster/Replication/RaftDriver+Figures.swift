@@ -1,7 +1,7 @@
 internal import Consensus
 internal import Primitives
 
-/// What a driver has counted since its start, beside what each group has.
+/// The driver's counters since it started, in addition to those of each group.
 struct RaftCounts {
     /// How often this node became leader of a group.
     var changes = LeaderChanges()
@@ -9,16 +9,16 @@ struct RaftCounts {
     var tickLateness = LatencyBuckets()
     var latestTick = TimeSpan.zero
 
-    /// A tick came so much later than it was due.
+    /// Records the delay of a tick.
     mutating func note(late: TimeSpan) {
         tickLateness.add(microseconds: UInt64(clamping: late.microseconds))
         latestTick = max(latestTick, late)
     }
 }
 
-/// The groups in figures, and why this node became their leader.
+/// The groups' metrics, including why this node became their leader.
 extension RaftDriver {
-    /// The state of a group has changed: a leadership that began here is counted once, with what made it campaign.
+    /// Handles a change of a group's role. Each new leadership is counted once, with the reason for its campaign.
     func note(_ state: SoftState, of group: ReplicaGroup) {
         switch state.role {
         case .leader:
@@ -34,19 +34,19 @@ extension RaftDriver {
     }
 
     var figures: LogFigures {
-        var told = LogFigures()
-        told.groups = groups.compactMap { group in group.map(inFigures) }
-        told.changes = counts.changes
-        told.commitTime = counts.commitTime
-        told.tickLateness = counts.tickLateness
-        told.latestTick = counts.latestTick
-        told.clockDistance = clockWatch.distance
-        told.duty = duty
-        told.isDiskFull = fullSince != nil || duty == .diskIsFull
-        return told
+        var metrics = LogFigures()
+        metrics.groups = groups.compactMap { group in group.map(groupFigures) }
+        metrics.changes = counts.changes
+        metrics.commitTime = counts.commitTime
+        metrics.tickLateness = counts.tickLateness
+        metrics.latestTick = counts.latestTick
+        metrics.clockDistance = clockWatch.distance
+        metrics.duty = duty
+        metrics.isDiskFull = fullSince != nil || duty == .diskIsFull
+        return metrics
     }
 
-    private func inFigures(_ group: ReplicaGroup) -> GroupFigures {
+    private func groupFigures(_ group: ReplicaGroup) -> GroupFigures {
         let last = group.raft.last.index
         return GroupFigures(
             shard: group.shard, role: .init(group.raft.role), condition: .init(group.raft.condition),

@@ -1,32 +1,32 @@
 internal import Consensus
 internal import Primitives
 
-/// Who should lead: a leader goes home to the first of a group's nodes when that node is there and well, and a node
-/// that should not lead (its clock is off, or its disk is full) hands over to one that may. One that misses a link stays on
-/// duty, in elections and as an heir, but passes what it gets on to one that misses none (decision 0036).
+/// Leader balancing. A leader transfers to the group's preferred leader when that node is connected and healthy. An
+/// unfit node (its clock is off, or its disk is full) transfers to a fit one. A node with a missing link still
+/// campaigns and accepts transfers, but passes the leadership on to a node with all links (decision 0036).
 ///
-/// Nobody steps down without an heir, and a node that should not lead campaigns all the same where no other voter is there
-/// and fit, or for a group that has been without a leader for long: a leader with a wrong clock is better than none.
+/// A leader never steps down without a successor. An unfit node still campaigns if no other voter is connected and fit,
+/// or if the group has long had no leader: a leader with a wrong clock is better than none.
 extension RaftDriver {
-    /// Ticks between two looks at the leaders.
+    /// The ticks between two leadership checks.
     static let balanceTicks: UInt64 = 20
-    /// The same of a node that is about to stop.
+    /// The ticks between two checks on a node that is about to stop.
     static let drainTicks: UInt64 = 4
-    /// Transfers begun at one look: each holds proposals up for a round trip.
-    static let transfersPerLook = 8
-    /// Ticks for which a link must have been up before leaders go home over it.
+    /// The maximum number of transfers started in one check. Each delays proposals by a round trip.
+    static let transfersPerCheck = 8
+    /// The ticks for which a link must have been up before leadership is transferred over it.
     static let settlingTicks: UInt64 = 60
-    /// Ticks for which a node leads before it sends a group home.
+    /// The ticks for which a node leads a group before it transfers it to the preferred leader.
     static let stayTicks: UInt64 = 200
-    /// Ticks before a group is sent home again by the same node.
-    static let homeAgainTicks: UInt64 = 600
-    /// Ticks before a node that should not lead asks another heir.
-    static let nextHeirTicks: UInt64 = 60
-    /// Ticks for which a disk may be full.
+    /// The ticks before the same node tries again to transfer a group to its preferred leader.
+    static let preferredRetryTicks: UInt64 = 600
+    /// The ticks before an unfit node tries another successor.
+    static let nextSuccessorTicks: UInt64 = 60
+    /// The ticks for which the disk may be full before the node becomes unfit.
     static let fullTicks: UInt64 = 40
-    /// Ticks without a refusal after which it has room again.
-    static let roomTicks: UInt64 = 600
-    /// Ticks without a leader after which everybody campaigns.
+    /// The ticks without a refused write after which the disk no longer counts as full.
+    static let diskRecoveryTicks: UInt64 = 600
+    /// The ticks without a leader after which even unfit nodes campaign.
     static let leaderlessTicks: UInt64 = 100
 
     var fitness: BeatPayload.Fitness {
@@ -44,12 +44,12 @@ extension RaftDriver {
         if isDraining { return .drains }
         if clockWatch.isOff { return .clockIsOff(by: clockWatch.distance) }
         if let since = fullSince { return ticks - since >= Self.fullTicks ? .diskIsFull : duty }
-        // A disk at its limit is full again in a moment.
-        if duty == .diskIsFull, ticks - refusedAt < Self.roomTicks { return .diskIsFull }
+        // A disk that is nearly full would be full again in a moment.
+        if duty == .diskIsFull, ticks - refusedAt < Self.diskRecoveryTicks { return .diskIsFull }
         return missingLink.map { .linkIsMissing(to: $0) } ?? .leads
     }
 
-    /// Hands over what this node leads, soon, and leads nothing more while another can.
+    /// Transfers this node's leaderships soon, and takes no new ones while another node can.
     func drain() {
         isDraining = true
         for case .some(let group) in groups { group.transferAt = ticks }
@@ -59,7 +59,7 @@ extension RaftDriver {
         let next = nextDuty
         if case (.clockIsOff, .clockIsOff) = (duty, next) { return }
         guard next != duty else { return }
-        // The pauses that keep the groups of a fit node from coming and going are over.
+        // Cut short the delays that protect a fit node's groups from flapping.
         for case .some(let group) in groups where fitness == .fit {
             group.transferAt = min(group.transferAt, ticks + Self.balanceTicks)
         }
@@ -67,7 +67,7 @@ extension RaftDriver {
         settings.dutyChanged(next)
     }
 
-    /// Looks at all groups once in a while.
+    /// Periodically checks the leadership of all groups.
     func lookAtLeaders(_ now: Instant) {
         guard ticks % (isDraining ? Self.drainTicks : Self.balanceTicks) == 0 else { return }
         clockWatch.judge(nodes: map.members.count, at: now)
@@ -76,48 +76,50 @@ extension RaftDriver {
         for case .some(let group) in groups where group.tell != nil {
             let hasLeader = group.raft.leader != nil
             group.leaderlessSince = hasLeader ? nil : group.leaderlessSince ?? ticks
-            let isForsaken = group.leaderlessSince.map { ticks - $0 >= Self.leaderlessTicks } ?? false
-            let mayCampaign = ((isOnDuty || !hasFitPeer(group)) && !group.differs) || isForsaken
+            let isLongLeaderless = group.leaderlessSince.map { ticks - $0 >= Self.leaderlessTicks } ?? false
+            let mayCampaign = ((isOnDuty || !hasFitPeer(group)) && !group.differs) || isLongLeaderless
             if group.raft.mayCampaign != mayCampaign { group.raft.mayCampaign = mayCampaign }
             if group.leadingTerm != group.seenLeading {
                 group.seenLeading = group.leadingTerm
                 group.unwell = [:]
-                // Fit nodes stay for a while, so that leaders do not come and go; all hear first how the others are.
+                // A fit leader stays for a while, to prevent flapping. Any new leader first waits to learn its peers'
+                // health.
                 group.transferAt = max(group.transferAt, ticks + (fitness == .fit ? Self.stayTicks : Self.balanceTicks))
             }
-            guard begun < Self.transfersPerLook, group.leadingTerm != nil, ticks >= group.transferAt else { continue }
+            guard begun < Self.transfersPerCheck, group.leadingTerm != nil, ticks >= group.transferAt else { continue }
             guard let heir = heir(of: group) else {
                 if isAwaited(group), renewTerm(of: group) { begun += 1 }
                 continue
             }
             group.transfers += 1
-            group.transferAt = ticks + (fitness == .fit ? Self.homeAgainTicks : Self.nextHeirTicks)
+            group.transferAt = ticks + (fitness == .fit ? Self.preferredRetryTicks : Self.nextSuccessorTicks)
             if transfer(group.shard, to: heir) { begun += 1 }
         }
     }
 
-    /// Where there is no other voter, or none that is fit to lead, a new term of the same leader does as well as a transfer.
-    /// - Returns: false where it might not be elected again.
+    /// Starts a new term under the same leader. This serves as well as a transfer if there is no other voter that is
+    /// fit to lead.
+    /// - Returns: false if this replica might not be re-elected.
     private func renewTerm(of group: ReplicaGroup) -> Bool {
         let voters = group.nodes.filter { isSteadilyLinked($0) && group.unwell[$0] == nil }.compactMap(group.replica)
         var isBegun = false
         touch(group) { isBegun = $0.raft.renewTerm(countingOn: voters.contains) }
         guard isBegun else { return false }
         group.campaignReason = .transfer
-        group.transferAt = ticks + Self.homeAgainTicks
+        group.transferAt = ticks + Self.preferredRetryTicks
         return true
     }
 
-    /// Whether another voter is linked and says that it is fit.
+    /// Whether another voter is connected and does not report itself as unfit.
     private func hasFitPeer(_ group: ReplicaGroup) -> Bool {
         group.nodes.contains { $0 != settings.node && links.contains($0) && peerFitness[$0] != .unfit }
     }
 
-    /// Who should lead in this node's place, if anybody.
+    /// Returns the node that should lead instead of this one, if any.
     private func heir(of group: ReplicaGroup) -> NodeID? {
         let heirs = group.nodes.filter { isSteadilyLinked($0) && peerFitness[$0] != .unfit && group.unwell[$0] == nil }
         guard !heirs.isEmpty else { return nil }
-        // Whoever did not take it may be hanging: the next one is asked.
+        // Rotate through the candidates, because one that did not take over may be hung.
         guard isOnDuty else { return heirs[group.transfers % heirs.count] }
         let reached = heirs.filter { peerFitness[$0] != .partlyReached }
         if fitness == .partlyReached, !reached.isEmpty { return reached[group.transfers % reached.count] }
@@ -125,8 +127,8 @@ extension RaftDriver {
         return reached.first == group.nodes.first ? reached.first : nil
     }
 
-    /// Whether a replica that was repaired has everything: it counts in elections again, and is whole, once something of a
-    /// later term is written.
+    /// Whether a repaired replica has caught up and now waits for a new term. Once it has written an entry of a later
+    /// term, it is intact and counts in elections again.
     private func isAwaited(_ group: ReplicaGroup) -> Bool {
         group.unwell.contains { peer, health in
             health.contains(.awaitsTerm) && (group.replica(on: peer).map { group.raft.isCaughtUp($0) } ?? false)
@@ -138,15 +140,16 @@ extension RaftDriver {
         return ticks - since >= Self.settlingTicks
     }
 
-    /// Begins to hand a group over.
-    /// - Returns: false when this node does not lead it, or the heir is not ready for it.
+    /// Starts a leadership transfer.
+    /// - Returns: false if this node does not lead the group, or the successor is not ready.
     @discardableResult func transfer(_ shard: ShardID, to heir: NodeID) -> Bool {
         guard heir != settings.node else { return false }
         var isBegun = false
         touch(shard) { group in
-            // One that should not lead lets the offer pass while another is fit, and proposals would wait until it is given up.
-            let letsPass = peerFitness[heir] == .unfit && (isOnDuty || hasFitPeer(group))
-            guard !letsPass, let target = group.replica(on: heir) else { return }
+            // An unfit node ignores the transfer while another node is fit, and proposals would wait until it times
+            // out.
+            let wouldIgnore = peerFitness[heir] == .unfit && (isOnDuty || hasFitPeer(group))
+            guard !wouldIgnore, let target = group.replica(on: heir) else { return }
             isBegun = (try? group.raft.transferLeadership(to: target)) != nil
         }
         return isBegun

@@ -1,9 +1,9 @@
 internal import Consensus
 internal import Primitives
 
-/// Time, links and the frames of other nodes.
+/// Ticks, link changes and frames from other nodes.
 extension RaftDriver {
-    // MARK: time
+    // MARK: Time
 
     func tick() {
         guard !isStopped else { return }
@@ -14,8 +14,8 @@ extension RaftDriver {
         lastTick = now
         ticks += 1
         owed += count
-        // In a group with a leader nothing is finer than a heartbeat, and most have nothing to do but to count. Without
-        // one, candidates must not all wake at the same moment.
+        // A group with a leader needs no finer resolution than a heartbeat, and most groups only count. A group without
+        // a leader gets every tick, so that candidates do not all time out at once.
         let isBeat = ticks % heartbeat == 0
         for case .some(let group) in groups where group.tell != nil {
             if group.raft.leader == nil {
@@ -36,8 +36,8 @@ extension RaftDriver {
         loop.schedule(after: settings.tick) { [weak self] in self?.tick() }
     }
 
-    /// Ticks between two heartbeats of a group. Nodes vouch for groups at half that rate, and five times in the shortest
-    /// wait for an election.
+    /// The ticks between two heartbeats of a group. Node beats, which cover all groups, are sent at half that rate:
+    /// five times within the shortest election timeout.
     private var heartbeat: UInt64 { UInt64(max(1, settings.raft.heartbeatTicks)) }
 
     private func campaign() {
@@ -47,7 +47,7 @@ extension RaftDriver {
         for shard in next { touch(shard) { if $0.raft.leader == nil { $0.campaignAtOnce() } } }
     }
 
-    // MARK: links
+    // MARK: Links
 
     func linkChanged(_ peer: NodeID, isUp: Bool) {
         guard isUp else {
@@ -62,8 +62,8 @@ extension RaftDriver {
             guard let found = group.replica(on: peer) else { continue }
             touch(group) { $0.raft.peerFound(found) }
         }
-        // The preferred leader does not wait for a time-out when nobody leads yet; nor does the next one for long, where
-        // that one is not there.
+        // In a group without a leader, the preferred leader campaigns without waiting for the timeout. If it is absent,
+        // the next node does so shortly afterwards.
         campaignWhereLeaderless { $0.nodes.first == self.settings.node }
         loop.schedule(after: Self.settling) { [weak self] in
             guard let self, !isStopped else { return }
@@ -85,22 +85,22 @@ extension RaftDriver {
         return up > group.nodes.count / 2
     }
 
-    /// A node whose link stays away is a hint, no more: whoever is next in a group it led asks for votes.
+    /// A link that stays down is only a hint. In each group that the peer led, the next node campaigns.
     private func peerLost(_ peer: NodeID) {
         guard !isStopped, !links.contains(peer) else { return }
-        forsake(peer)
+        handleLoss(peer)
         flush()
     }
 
-    /// The membership says that a node does not answer though its link stands. A wrong hint costs an election, so it is
-    /// taken once in a while only.
+    /// Handles a report from gossip that a peer does not respond although its link is up. A wrong hint costs an
+    /// election, so hints are rate-limited.
     func suspected(_ peer: NodeID) {
         guard links.contains(peer), ticks >= (hintedAt[peer] ?? 0) else { return }
         hintedAt[peer] = ticks + Self.hintTicks
-        forsake(peer)
+        handleLoss(peer)
     }
 
-    private func forsake(_ peer: NodeID) {
+    private func handleLoss(_ peer: NodeID) {
         for case .some(let group) in groups {
             guard let lost = name(of: peer, in: group) else { continue }
             let isLed = group.raft.leader == lost
@@ -112,14 +112,14 @@ extension RaftDriver {
         }
     }
 
-    // MARK: beats
+    // MARK: Beats
 
     private func beat(about items: [BeatPayload.Item]) -> BeatPayload {
         BeatPayload(items, clock: clock.now, fitness: fitness)
     }
 
-    /// One frame for all groups that this node leads and the peer keeps; groups with nothing to say send nothing else.
-    /// It comes without any, too, and tells of the clock.
+    /// Sends each peer one frame that lists all groups that this node leads and the peer hosts. Idle groups send
+    /// nothing else. The frame is sent even without groups, because it also carries the clock.
     private func beat() {
         var leading: [ReplicaGroup] = []
         leading.reserveCapacity(groups.count)
@@ -142,7 +142,7 @@ extension RaftDriver {
         switch frame.type {
         case .raft:
             guard let payload = try? RaftPayload(decoding: frame.payload) else { return }
-            // A node speaks for its own replicas only.
+            // A node may send messages only for its own replicas.
             for item in payload.items where map.node(of: item.message.from) == peer && isOpen(item.shard) {
                 touch(item.shard) { $0.receive(item.message) }
             }
@@ -165,8 +165,8 @@ extension RaftDriver {
         }
     }
 
-    /// The replica of a peer in a group, as far as this node can tell. A leader that is followed has said its name; else the
-    /// group's configuration here may be an old one, and the map may know a later replica of the same node, or the reverse.
+    /// Returns this node's best knowledge of a peer's replica id in a group. The current leader's id is known from its
+    /// messages. Otherwise the newer id wins, because either the local configuration or the map may be outdated.
     func name(of peer: NodeID, in group: ReplicaGroup) -> ReplicaID? {
         if let leader = group.raft.leader, map.node(of: leader) == peer { return leader }
         let names = [group.replica(on: peer), map.replica(of: peer, in: group.shard)?.replica]
@@ -190,7 +190,7 @@ extension RaftDriver {
                     group.raft.vouch(leader: leader, term: item.term)
                     followed.append(.init(shard: item.shard, term: item.term, health: group.health))
                 } else {
-                    // To who does not follow yet, the statement is a heartbeat in full.
+                    // A replica that does not follow this leader yet treats the beat as a full heartbeat.
                     group.raft.receive(
                         RaftMessage(
                             from: leader, to: group.raft.id, term: item.term, body: .heartbeat(commit: 0, round: 0)))

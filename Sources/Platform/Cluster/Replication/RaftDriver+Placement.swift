@@ -2,22 +2,22 @@ internal import Consensus
 internal import NodeLog
 internal import Primitives
 
-/// Where groups are: a node follows the map, and the leader of a group brings its members in line with it.
+/// Placement. A node adopts the shard map, and each group's leader changes the group's members to match it.
 ///
-/// A replica begins and ends by the map alone, and the map lets one go only after the group's leader has confirmed a
-/// committed configuration without it. Each order names the decision that it carries out, and a group refuses what was
-/// decided earlier than what it carries out already: so a leader with an old map cannot undo a newer one.
+/// Only the map creates and deletes replicas. It drops a replica only after the group's leader has confirmed a
+/// committed configuration without it. Each configuration change names the decision that it carries out, and a group
+/// refuses a decision older than its current one. A leader with an old map therefore cannot undo a newer decision.
 extension RaftDriver {
-    /// Ticks between two looks at the groups that are not where they should be.
+    /// The ticks between two checks of the groups that do not match the map.
     static let placementTicks: UInt64 = 4
-    /// Ticks before the registry is told again that a group is in its place.
-    static let tellAgainTicks: UInt64 = 40
-    /// Entries that a learner may lack when it becomes a voter.
+    /// The ticks before the same stage of a move is reported to the registry again.
+    static let reportIntervalTicks: UInt64 = 40
+    /// The number of entries by which a learner may lag when it is promoted to voter.
     static let learnerLag: UInt64 = 128
 
-    // MARK: the map
+    // MARK: The map
 
-    /// A newer map is written down before anything follows from it.
+    /// Adopts a newer map. It is stored durably before it has any effect.
     func follow(_ next: ShardMap) {
         guard next.epoch > map.epoch, next.epoch > awaitedMap?.epoch ?? 0, next.shardCount == map.shardCount else {
             return
@@ -31,7 +31,7 @@ extension RaftDriver {
     private func keep(_ next: ShardMap, on snapshotStorage: any SnapshotStorage) {
         let give = give
         snapshotStorage.run { files in
-            // On a full disk it is tried again when the registry is next asked.
+            // If the disk is full, the next poll of the registry retries.
             do {
                 try files.keep(next)
                 give(.kept(next))
@@ -41,20 +41,20 @@ extension RaftDriver {
         }
     }
 
-    /// A map is on stable storage; nil when it could not be written.
+    /// Applies a map that is now on stable storage. Nil means that it could not be written.
     func kept(_ next: ShardMap?) {
         let awaited = awaitedMap
         awaitedMap = nil
         guard let next, next.epoch > map.epoch else { return }
         map = next
-        for case .some(let group) in groups where !isKept(group) { retire(group) }
+        for case .some(let group) in groups where !isHosted(group) { retire(group) }
         for case .some(let group) in groups { group.refresh(map) }
         settle()
         if let awaited, awaited.epoch > next.epoch { follow(awaited) }
     }
 
-    /// Whether this node keeps a replica of this very name.
-    private func isKept(_ group: ReplicaGroup) -> Bool {
+    /// Whether the map still places this exact replica on this node.
+    private func isHosted(_ group: ReplicaGroup) -> Bool {
         if settings.planted == .deleteTooEarly, let target = map.target(of: group.shard),
             !target.contains(settings.node)
         {
@@ -73,17 +73,17 @@ extension RaftDriver {
             snapshotQueue.removeAll { $0 == group.shard }
             group.snapshots.phase = .idle
         case .held: endSnapshot(of: group)
-        // These come to an end by themselves.
+        // These phases end by themselves.
         case .idle, .asked, .saving: break
         }
     }
 
-    /// Lets go of replicas of which nothing is under way any more, and begins those that are missing.
+    /// Deletes retired replicas that have no work in flight, and creates the missing replicas.
     func settle() {
         var opened: [ShardID] = []
         var closed: [ShardID] = []
-        for shard in retiring.sorted() where isQuiet(shard) {
-            // Nothing that the next replica of this group here promises may overtake it.
+        for shard in retiring.sorted() where hasNoWorkInFlight(shard) {
+            // The deletion must be written before any vote of a later replica of this group on this node.
             if let old = groups[Int(shard.number)]?.raft.id { forget(shard, old) }
             groups[Int(shard.number)] = nil
             retiring.remove(shard)
@@ -107,7 +107,7 @@ extension RaftDriver {
         writes.tokens.append((shard, replica, .nothing))
     }
 
-    private func isQuiet(_ shard: ShardID) -> Bool {
+    private func hasNoWorkInFlight(_ shard: ShardID) -> Bool {
         guard let group = groups[Int(shard.number)] else { return true }
         return writesUnderWay[Int(shard.number)] == 0 && group.snapshots.isIdle
     }
@@ -122,14 +122,14 @@ extension RaftDriver {
         groups[Int(shard.number)] = ReplicaGroup(
             shard: shard, map: map, standings: standings, raft: raft, snapshot: snapshot,
             isSettled: (found?.condition ?? .intact) == .intact && restored.condition == .intact)
-        // Else the next start would take the little that is written until the repair is over for a whole log. From the
-        // reserve, so that it is there before compaction puts away what was damaged.
+        // Otherwise a restart during the repair would mistake the partial log for a complete one. The marker uses the
+        // reserved space, so that it is written before compaction removes the damaged data.
         if found == nil, restored.condition != .intact { promises.add(.damaged(group: shard.number)) }
     }
 
-    // MARK: members
+    // MARK: Members
 
-    /// Looks after the groups that this node leads and that are not where they should be.
+    /// Advances the moves of the groups that this node leads.
     func place() {
         if !retiring.isEmpty { settle() }
         guard ticks % Self.placementTicks == 0 else { return }
@@ -146,38 +146,38 @@ extension RaftDriver {
         else { return }
         if current.decision == place.decision, wanted.are(current) {
             guard place.target != nil else { return }
-            // A learner that comes and is to stay one is in its place when it has the log, too.
+            // A new replica that remains a learner must also have caught up before the move is complete.
             let known = place.replicas.map(\.replica)
             let hasLog = wanted.learners.allSatisfy { known.contains($0) || isCaughtUp($0, group.raft.status) }
-            return tell(hasLog ? .settled : .learning, of: group, place)
+            return reportStage(hasLog ? .settled : .learning, of: group, place)
         }
         guard let steps = steps(from: current, to: wanted, of: group) else {
-            // The word of it may have been lost.
+            // The earlier report may have been lost.
             if current.decision == place.decision, current.learners.contains(where: { wanted.all.contains($0) }) {
-                tell(.learning, of: group, place)
+                reportStage(.learning, of: group, place)
             }
             return
         }
         let change = ConfigurationChange(steps, decision: place.decision)
         var isProposed = false
         touch(group) { group in
-            // Whoever leads no more, or not yet for long, does nothing.
+            // The proposal fails if this replica no longer leads, or has only just been elected.
             isProposed = (try? group.raft.propose(change, replacing: group.raft.configurationIndex)) != nil
             group.refresh(map)
         }
         guard isProposed else { return }
-        tell(wanted.all.contains { !current.contains($0) } ? .learning : .exchanging, of: group, place)
+        reportStage(wanted.all.contains { !current.contains($0) } ? .learning : .exchanging, of: group, place)
     }
 
-    /// The registry hears how far the group is, now and then until the map shows it.
-    private func tell(_ stage: MoveStage, of group: ReplicaGroup, _ place: ShardPlace) {
+    /// Reports a group's progress to the registry, and repeats it periodically until the map reflects it.
+    private func reportStage(_ stage: MoveStage, of group: ReplicaGroup, _ place: ShardPlace) {
         guard place.target != nil, stage != group.toldStage || ticks >= group.tellAt else { return }
         group.toldStage = stage
-        group.tellAt = ticks + Self.tellAgainTicks
+        group.tellAt = ticks + Self.reportIntervalTicks
         reached(group.shard, stage, place.decision)
     }
 
-    /// Who is to belong to a group.
+    /// The desired members of a group.
     private struct Members {
         let voters: [ReplicaID]
         let learners: [ReplicaID]
@@ -190,7 +190,7 @@ extension RaftDriver {
 
     private func isSilent(_ member: RaftStatus.Member) -> Bool { member.silence >= settings.raft.electionTicks }
 
-    /// Whether a learner holds nearly all of the log and goes on to receive it.
+    /// Whether a learner has nearly all of the log and is still receiving it.
     private func isCaughtUp(_ learner: ReplicaID, _ status: RaftStatus) -> Bool {
         status.members.contains { member in
             member.id == learner && member.state == .replicate && !isSilent(member)
@@ -198,7 +198,7 @@ extension RaftDriver {
         }
     }
 
-    /// The next change: first who is to come learns, then all is exchanged at once.
+    /// Returns the next change: first add the new replicas as learners, then exchange all members at once.
     private func steps(
         from current: GroupConfiguration, to wanted: Members, of group: ReplicaGroup
     ) -> [ConfigurationChange.Step]? {
@@ -206,7 +206,8 @@ extension RaftDriver {
         let silent = status.members.filter(isSilent).map(\.id)
         let unwanted = current.members.filter { !wanted.all.contains($0) }
         let missing = wanted.all.filter { !current.contains($0) }
-        // Nothing is put at risk while one of those who stay is away; to let learners go, or to note a decision, is no risk.
+        // Do not change the voters while one that remains is unreachable. Removing learners or only recording a
+        // decision is always safe.
         let isExchange = wanted.voters.sorted() != current.voters
         guard !isExchange || !wanted.voters.contains(where: { current.isVoter($0) && silent.contains($0) }) else {
             return nil
@@ -216,7 +217,7 @@ extension RaftDriver {
                 + unwanted.filter { current.learners.contains($0) }.map { .remove($0) }
         }
         let promoted = wanted.voters.filter { !current.isVoter($0) }
-        // Whoever was repaired and waits for a later term to be whole could not lead.
+        // A repaired replica that still waits for a later term could not lead.
         let isWaiting = promoted.contains { learner in
             map.node(of: learner).flatMap { group.unwell[$0] }?.contains(.awaitsTerm) ?? false
         }
@@ -225,7 +226,7 @@ extension RaftDriver {
             + wanted.learners.filter { current.isVoter($0) }.map { .addLearner($0) } + unwanted.map { .remove($0) }
     }
 
-    // MARK: recovery
+    // MARK: Recovery
 
     /// See ``ShardPlace/partners(of:)``.
     private func partners(in shard: ShardID) -> [ReplicaID]? {
@@ -237,16 +238,17 @@ extension RaftDriver {
     ) -> Restored {
         let place = map.place(of: shard)
         let isFounder = map.replica(of: settings.node, in: shard)?.decision == 0
-        // Who came later hears from its leader what the group is.
+        // A replica that joined later learns the configuration from its leader.
         let origin =
             isFounder
             ? SnapshotMark(founding: GroupConfiguration(voters: place.founders.map(\.replica))) : SnapshotMark.nothing
-        // Nobody is asked to join, or given a vote, before this node has written down that somebody shall.
+        // The local map is reliable here: no replica is added or promoted before this node has stored a map that
+        // requires it.
         let partners = partners(in: shard)
         let alone = partners?.isEmpty ?? false
         let witness = partners?.first
         guard let found else {
-            // It may have been here, and have promised something that nothing is left of.
+            // The group may have existed here, with votes or acknowledgements of which no trace is left.
             let isHidden = mayBeHidden && !alone
             return Restored(
                 snapshot: origin, condition: isHidden ? .repairing(through: nil) : .intact, isTermLost: isHidden,
@@ -259,14 +261,15 @@ extension RaftDriver {
         case .intact: condition = .intact
         case .tailUncertain: condition = .tailUncertain(lost: nil)
         case .repairing(let from):
-            // What is behind the hole may have been replaced in what is lost.
+            // The entries after the gap may have been overwritten by entries that are lost.
             entries.removeAll { $0.index >= from }
             condition = .repairing(through: nil)
         case .mustRejoin:
             condition = .repairing(through: nil)
             isTermLost = true
         }
-        // Entries of a term whose promise was torn off behind them: nobody was told of it, so it has no vote either.
+        // A torn write kept entries of a term but lost the hard state after them. No peer was sent that state, so the
+        // replica has cast no vote in the term.
         let isTorn = entries.last.map { $0.term > found.hardState.term } ?? false
         return Restored(
             hardState: HardState(
@@ -290,7 +293,7 @@ extension ShardMap {
     /// The node of a replica, by its name.
     func node(of replica: ReplicaID) -> NodeID? { position(of: replica).map { members[$0].node } }
 
-    /// Where the node of a replica stands among the members.
+    /// Returns the index of a replica's node in ``members``.
     func position(of replica: ReplicaID) -> Int? {
         let number = ReplicaName(raw: replica.raw).number
         return members.indices.first { members[$0].number == number }

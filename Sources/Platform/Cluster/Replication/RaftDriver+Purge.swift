@@ -2,11 +2,12 @@ internal import Consensus
 internal import NodeLog
 public import Primitives
 
-/// What entities have forgotten is to be on no disk any more.
+/// An order to remove erased data from all disks.
 public struct PurgeOrder: Sendable, Equatable, WireValue {
     /// A later one has a higher number.
     public var number: UInt64
-    /// What each group had committed when it was given: everything before that goes, but for the state.
+    /// Each group's commit index when the order was given. Everything up to it is deleted, except for the resulting
+    /// state.
     public var commits: [UInt64]
 
     public init(number: UInt64, commits: [UInt64]) { (self.number, self.commits) = (number, commits) }
@@ -26,39 +27,39 @@ public struct PurgeOrder: Sendable, Equatable, WireValue {
     }
 }
 
-/// How far a node is with an order.
+/// A node's progress with a purge order.
 struct Purge {
     let order: PurgeOrder
-    /// The segment with which the log is to be gone; nil until the log goes on in another one.
+    /// The last log segment to delete; nil until the log has started a new segment.
     var segment: UInt32?
-    /// What a snapshot has to cover of each group.
+    /// The index that each group's snapshot must cover.
     var targets: [ShardID: UInt64] = [:]
-    /// Groups whose older files are being removed, and those of which the newest snapshot is all that there is.
+    /// The groups whose older files are being deleted. `tidy` has those that have only their newest snapshot left.
     var tidying: Set<ShardID> = []
     var tidy: Set<ShardID> = []
     var isUnderWay = false
     var isDone = false
 }
 
-/// Removing for good: the log goes on in a new file, each group has its state stored anew and lets go of all older files, and then
-/// of the log's. Until then everything is as safe as ever; afterwards there is one snapshot of each group where there were two.
+/// Purging. The log starts a new segment, each group stores a new snapshot and deletes its older files, and then the
+/// old segments are deleted. Data is as safe as usual meanwhile. Afterwards each group has one snapshot instead of two.
 extension RaftDriver {
     func purge(_ order: PurgeOrder, _ answer: (Bool) -> Void) {
         guard snapshotStorage != nil else { return answer(true) }
         if purge.map({ $0.order.number < order.number }) ?? true { purge = Purge(order: order) }
-        // A later one removes more.
+        // A later order covers the earlier ones.
         answer(purge.map { $0.order.number >= order.number && $0.isDone } ?? false)
     }
 
-    /// Ticks between two looks at how far it is.
+    /// The ticks between two progress checks.
     private static let purgeTicks: UInt64 = 5
 
-    /// The next step, where none is under way.
+    /// Starts the next step, unless one is in progress.
     func tickPurge() {
         guard ticks % Self.purgeTicks == 0, let current = purge, !current.isDone, !current.isUnderWay else { return }
         let (give, number) = (give, current.order.number)
         guard let segment = current.segment else {
-            // What comes later of before would stand in the new file.
+            // Wait for the entries from before the order. If they arrived later, they would be in the new segment.
             guard groups.allSatisfy({ $0.map { $0.told >= current.order.commit(of: $0.shard) } ?? true }) else {
                 return
             }
@@ -77,13 +78,13 @@ extension RaftDriver {
         purge?.isUnderWay = false
         purge?.segment = segment
         guard segment != nil else { return }
-        // What is in the old files, committed or not, has to be behind a snapshot.
+        // A snapshot must cover all entries in the old segments, committed or not.
         for case .some(let group) in groups { purge?.targets[group.shard] = group.raft.status.last.index }
     }
 
     private func tidy(_ group: ReplicaGroup) {
         guard let order = purge?.order else { return }
-        // What another leader has cut off since then is never told.
+        // Entries that another leader has since truncated will never be applied.
         let target = max(
             order.commit(of: group.shard), min(purge?.targets[group.shard] ?? 0, group.raft.status.last.index))
         guard group.snapshots.index >= target else {
@@ -93,12 +94,12 @@ extension RaftDriver {
         guard group.snapshots.isIdle, purge?.tidying.insert(group.shard).inserted ?? false else { return }
         let (give, shard, index) = (give, group.shard, group.snapshots.index)
         snapshotStorage?.run { files in
-            // What a failing disk keeps is tried again.
+            // If the disk fails to delete them, the step is retried.
             give(.tidied(order.number, shard, index, (try? files.purge(group: shard.number)) != nil))
         }
     }
 
-    /// - Parameter index: what the newest snapshot covers, which is now the only one; unless it could not be read.
+    /// - Parameter index: the index of the newest snapshot. It is now the only one, unless it could not be read.
     func tidied(_ number: UInt64, _ shard: ShardID, _ index: UInt64, _ isTidy: Bool) {
         guard groups[Int(shard.number)] != nil else { return }
         if isTidy, index > 0 { add(.floor(group: shard.number, index: index)) }
@@ -112,7 +113,7 @@ extension RaftDriver {
         guard purge?.order.number == number else { return }
         purge?.isUnderWay = false
         purge?.isDone = isClean
-        // A group may need more of the log than it did: its next snapshot lets go of that.
+        // A group may need more of the log than before. Its next snapshot releases those entries.
         if !isClean { purge?.tidy = [] }
     }
 }

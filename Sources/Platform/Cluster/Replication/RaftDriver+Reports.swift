@@ -1,9 +1,9 @@
 internal import Consensus
 public import Primitives
 
-/// What operators ask of the groups.
+/// Status reports for operators.
 extension RaftDriver {
-    /// Who asks a log that has stopped has an answer, too.
+    /// Completes a request that arrives after the log has stopped, so that its caller does not hang.
     func refuse(_ input: ReplicatedLog.Input) {
         switch input {
         case .report(let body): body([])
@@ -65,10 +65,10 @@ extension ShardReport.Condition {
     }
 }
 
-/// Who belongs to a group, as its leader knows it; for invariant checks.
+/// A group's configuration as its leader knows it, for invariant checks.
 public struct LedConfiguration: Sendable, Equatable {
     public let shard: ShardID
-    /// The entry that brought it.
+    /// The index of the entry that introduced it.
     public let index: UInt64
     /// The decision that it carries out.
     public let decision: UInt64

@@ -2,22 +2,22 @@ internal import Consensus
 internal import NodeLog
 internal import Primitives
 
-/// Snapshots: taken from shards, stored beside the log, and sent to followers that are too far behind.
+/// Snapshots: taken from shards, stored next to the log, and sent to followers that lag too far.
 extension RaftDriver {
-    /// Own snapshots under way at a time: each is a state in memory.
+    /// The maximum number of local snapshots in progress. Each holds a shard's state in memory.
     static let snapshotsAtOnce = 2
-    /// A transfer that does not get on for so long is given up, and ordered anew by its group.
+    /// A transfer without progress for this long is abandoned, and its group requests a new one.
     static let transferTimeout = TimeSpan.seconds(10)
-    /// The log is looked at for room this often.
+    /// The interval between log compactions.
     static let compaction = TimeSpan.seconds(10)
-    /// Ticks before a snapshot is doubted again.
+    /// The minimum ticks between two rewrites of a suspect snapshot.
     static let doubtTicks: UInt64 = 1_200
     /// Full segments that may stay before groups are asked for snapshots to free them.
     static let segmentsKept = 4
 
-    // MARK: taking
+    // MARK: Taking
 
-    /// Takes note of what a group has committed.
+    /// Queues a snapshot if the group has committed enough since the last one.
     func noteCommitted(_ group: ReplicaGroup) {
         guard snapshotStorage != nil, group.snapshots.isDue(every: settings.snapshotBytes) else { return }
         queueSnapshot(group)
@@ -41,24 +41,24 @@ extension RaftDriver {
         }
     }
 
-    /// Whether the log of a group is on stable storage as far as its state goes: on a full disk it is not, and what
-    /// waits for it must not keep others from making room.
+    /// Whether a group's log is durable up to its applied state. On a full disk it may not be, and a snapshot that
+    /// waits for it must not block other groups from freeing space.
     private func isStorable(_ shard: ShardID) -> Bool {
         guard let group = groups[Int(shard.number)] else { return false }
         return group.raft.mark(at: group.told) != nil
     }
 
-    /// The state of a shard as of an index that it was asked for.
+    /// Receives the state that was requested from a shard as of an index.
     func take(_ state: CommittedState, of shard: ShardID, through index: UInt64) {
         guard let group = groups[Int(shard.number)], case .asked(index) = group.snapshots.phase else { return }
         group.snapshots.phase = .held(index, state)
         store(group)
     }
 
-    /// Stores a state that was waiting for the log beside it.
+    /// Stores a held state once the log is durable up to its index.
     private func store(_ group: ReplicaGroup) {
         guard let snapshotStorage, case .held(let index, let state) = group.snapshots.phase else { return }
-        // A peer's snapshot has come between.
+        // A peer's snapshot may have been installed meanwhile.
         guard index > group.snapshots.index || (index == group.snapshots.index && group.snapshots.isRenewed) else {
             return endSnapshot(of: group)
         }
@@ -75,7 +75,7 @@ extension RaftDriver {
                 try files.save(snapshot)
                 isStored = true
             } catch {
-                // It is tried again after as much again; the log keeps everything meanwhile.
+                // It is retried after another interval's worth of records. The log retains everything meanwhile.
                 isStored = false
             }
             give(.stored(ShardID(snapshot.group), mark, size: snapshot.state.count, isStored))
@@ -87,7 +87,7 @@ extension RaftDriver {
         endSnapshot(of: group)
         if isStored { snapshotCounters.stored += 1 } else { snapshotCounters.failed += 1 }
         guard isStored, mark.index > group.snapshots.index else { return }
-        // The one before it stays with the entries behind it, in case this one's file should be damaged.
+        // The previous snapshot and the entries after it are retained, in case the new file is damaged.
         let older = group.snapshots.index
         group.snapshots.index = mark.index
         group.snapshots.size = size
@@ -96,7 +96,7 @@ extension RaftDriver {
         if older > 0 { add(.floor(group: shard.number, index: older)) }
     }
 
-    /// The replica of a node in a group that is kept here.
+    /// Returns a peer's replica in a group that this node hosts.
     private func name(of peer: NodeID, in shard: ShardID) -> ReplicaID? {
         shard.number < groups.count ? groups[Int(shard.number)]?.replica(on: peer) : nil
     }
@@ -107,7 +107,7 @@ extension RaftDriver {
         askForSnapshots()
     }
 
-    // MARK: room
+    // MARK: Compaction
 
     func tickSnapshots(_ now: Instant) {
         guard snapshotStorage != nil else { return }
@@ -123,22 +123,22 @@ extension RaftDriver {
         writer.compact(keeping: Self.segmentsKept) { give(.pinning($0)) }
     }
 
-    /// These groups keep segments from use.
+    /// Frees log space for groups whose entries prevent segments from being reused.
     func makeRoom(_ pinning: [UInt32]) {
         for number in pinning where number < groups.count {
             guard let group = groups[Int(number)] else { continue }
             if group.told > group.snapshots.index {
                 queueSnapshot(group)
             } else if group.snapshots.index > 0 {
-                // The newest one covers all that there is: nothing needs the entries before it.
+                // The newest snapshot covers the whole state, so the entries before it are not needed.
                 add(.floor(group: number, index: group.snapshots.index))
             }
         }
     }
 
-    // MARK: sending
+    // MARK: Sending
 
-    /// A group of this node, its leader, wants a follower to have the newest snapshot.
+    /// Starts to send the newest snapshot to a follower of a group that this node leads.
     func send(_ order: SnapshotOrder, of shard: ShardID) {
         let receiver = SnapshotTransfer.Receiver(shard: shard, replica: order.to)
         guard snapshotStorage != nil, let node = map.node(of: order.to) else { return end(receiver, succeeded: false) }
@@ -151,7 +151,7 @@ extension RaftDriver {
         let give = give
         snapshotStorage?.run { files in
             var piece: SnapshotPiece?
-            // Newer ones have taken its place, or the disk fails: the group orders another one.
+            // Newer snapshots have replaced it, or the disk has failed. The group then requests another transfer.
             do { piece = try files.piece(of: receiver.shard.number, mark: mark, at: place) } catch {}
             give(.read(receiver, mark, piece))
         }
@@ -180,8 +180,8 @@ extension RaftDriver {
         }
     }
 
-    /// The file of the newest snapshot could not be read, or a peer found it damaged: it is stored anew, or it would be
-    /// sent in vain again and again. Once a minute, since it may be the peer's disk that fails.
+    /// Rewrites the newest snapshot because it could not be read, or a peer found it damaged. Otherwise it would be
+    /// sent in vain for ever. At most once a minute, because the fault may be in the peer's disk.
     func doubt(_ index: UInt64, of shard: ShardID) {
         guard let group = groups[Int(shard.number)], index == group.snapshots.index,
             group.snapshots.doubtedAt.map({ ticks - $0 > Self.doubtTicks }) ?? true
@@ -197,7 +197,7 @@ extension RaftDriver {
         touch(receiver.shard) { $0.raft.snapshotSent(to: receiver.replica, succeeded: succeeded) }
     }
 
-    // MARK: receiving
+    // MARK: Receiving
 
     func receive(_ piece: SnapshotPiece, from peer: NodeID) {
         guard let snapshotStorage, isOpen(piece.shard), let group = groups[Int(piece.shard.number)],
@@ -208,7 +208,7 @@ extension RaftDriver {
         let replica = group.raft.id
         snapshotStorage.run { files in
             var taken: SnapshotFiles.Taken?
-            // The answer says that it failed.
+            // The response reports the failure.
             do { taken = try files.take(piece) } catch {}
             give(.received(piece.shard, replica, piece.mark, taken, from: peer))
         }
@@ -217,7 +217,7 @@ extension RaftDriver {
     func received(
         _ shard: ShardID, _ replica: ReplicaID, _ mark: StoredMark, _ taken: SnapshotFiles.Taken?, from peer: NodeID
     ) {
-        // What came for a replica that is gone is gone with it.
+        // Ignore a piece for a replica that has since been deleted.
         guard isOpen(shard), groups[Int(shard.number)]?.raft.id == replica, !retiring.contains(shard) else { return }
         let outcome: SnapshotAnswer.Outcome
         switch taken {
@@ -227,7 +227,7 @@ extension RaftDriver {
             touch(shard) { group in
                 guard group.install(snapshot) else { return }
                 snapshotCounters.installed += 1
-                // The shard has let go of what it was asked for.
+                // The shard has discarded the local snapshot that was requested from it.
                 switch group.snapshots.phase {
                 case .asked, .held: endSnapshot(of: group)
                 case .idle, .queued, .saving: break

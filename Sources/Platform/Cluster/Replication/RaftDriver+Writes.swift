@@ -2,7 +2,8 @@ internal import Consensus
 internal import NodeLog
 internal import Primitives
 
-/// What leaves the groups: messages in one frame for each node, writes in one piece for the disk.
+/// The groups' output: their messages are batched into frames for each node, and their writes into submissions for the
+/// disk.
 extension RaftDriver {
     func post(_ message: RaftMessage, of shard: ShardID) {
         guard let place = map.position(of: message.to) else { return }
@@ -32,7 +33,7 @@ extension RaftDriver {
         }
     }
 
-    /// Something to write that no token waits for, behind what its group has under way.
+    /// Adds an item that no write token waits for, after the group's writes in flight.
     func add(_ item: LogItem) {
         if writesUnderWay[Int(item.group)] == 0 { promises.add(item) } else { writes.add(item) }
     }
@@ -44,12 +45,12 @@ extension RaftDriver {
         } else {
             writesUnderWay[place] += 1
             writes.add(write, of: group.shard, group.raft.id)
-            // No piece grows without a bound.
+            // Bound the size of a submission.
             if writes.bytes > settings.submissionBytes { collect() }
         }
     }
 
-    /// Closes what is collected for the writer.
+    /// Closes the open submissions and queues them for the writer.
     private func collect() {
         if !promises.isEmpty { close(&promises, needsSpace: false) }
         if !writes.isEmpty { close(&writes, needsSpace: true) }
@@ -62,7 +63,7 @@ extension RaftDriver {
         unwritten.append(exchange(&collected, with: LogSubmission()))
     }
 
-    /// Hands over what is to be written, as far as the writer takes it.
+    /// Passes queued submissions to the writer, as long as it accepts them.
     func submit() {
         collect()
         while !unwritten.isEmpty, let place = unwritten.firstIndex(where: { !$0.needsSpace || mayTakeSpace }) {
@@ -92,15 +93,16 @@ extension RaftDriver {
         for (shard, replica, token) in submission.tokens {
             let place = Int(shard.number)
             if submission.needsSpace, writesUnderWay[place] > 0 { writesUnderWay[place] -= 1 }
-            // A token of a replica that is gone says nothing about the one in its place.
+            // The token of a deleted replica must not count for its successor.
             touch(shard) { if $0.raft.id == replica { $0.raft.persisted(token) } }
         }
     }
 
-    /// There is no space: it waits in its place, and is tried again with the next tick.
+    /// Handles a write refused for lack of space. It returns to its position in the queue, and is retried at the next
+    /// tick.
     func refused(_ submission: LogSubmission) {
         guard submission.needsSpace else {
-            // The reserve is used up: a node that cannot keep its votes must not give any.
+            // The reserved space is used up. A node that cannot store its votes must not vote.
             stop()
             return settings.die(.noSpaceForVotes)
         }
@@ -115,11 +117,11 @@ extension RaftDriver {
     }
 }
 
-/// What goes to the writer in one piece.
+/// The items that go to the writer in one call.
 struct LogSubmission: Sendable {
     var number: UInt64 = 0
     private(set) var items: [LogItem] = []
-    /// Of all items.
+    /// The size of all items.
     private(set) var bytes = 0
     var tokens: [(ShardID, ReplicaID, WriteToken)] = []
     var needsSpace = false
@@ -127,7 +129,7 @@ struct LogSubmission: Sendable {
     var isEmpty: Bool { items.isEmpty && tokens.isEmpty }
 
     mutating func add(_ item: LogItem) {
-        // Entries and their hard state come together.
+        // Entries usually come with their hard state.
         if items.isEmpty { items.reserveCapacity(2) }
         bytes += item.bytes
         items.append(item)

@@ -2,33 +2,33 @@ internal import Consensus
 internal import NodeLog
 internal import Primitives
 
-/// Drives all groups of a node: gives them inputs, carries out what they want, and puts into one frame and one write
-/// what is meant for one node or the disk.
+/// Drives all Raft groups of a node. It passes inputs to them, carries out their output, and batches messages for each
+/// peer and writes for the disk.
 ///
-/// Proof for `@unchecked Sendable`: made before its loop knows it, and used on that loop alone (``ReplicatedLog`` enters
-/// it by `loop.execute`, its own timers by `loop.schedule`).
+/// Proof for `@unchecked Sendable`: it is created before its loop can access it, and is then used only on that loop
+/// (``ReplicatedLog`` enters by `loop.execute`, and the driver's timers by `loop.schedule`).
 final class RaftDriver: @unchecked Sendable {
     /// Bytes of messages in one frame; one message may exceed it.
     static let frameBytes = 512 << 10
     /// Elections that this node begins in one tick.
     static let campaignsPerTick = 16
-    /// How long a link may be away before its node counts as lost.
+    /// How long a link may be down before its node counts as lost.
     static let grace = TimeSpan.milliseconds(100)
-    /// Ticks between two hints about a node.
+    /// The minimum ticks between two accepted hints about the same node.
     static let hintTicks: UInt64 = 40
-    /// How long a preferred leader may take to come when a link of others has.
+    /// How long to wait for the preferred leader after a link to another node has come up.
     static let settling = TimeSpan.milliseconds(300)
-    /// The most inputs whose room is used again.
+    /// The largest input buffer that is reused.
     static let spareInputLimit = 4_096
 
     let settings: ReplicatedLog.Settings
-    /// Where the groups are to be, as far as this node has heard and written down.
+    /// The newest shard map that this node has stored.
     var map: ShardMap
     /// A newer map, until it is on stable storage.
     var awaitedMap: ShardMap?
-    /// Groups that this node does not keep any more, until nothing of theirs is under way.
+    /// The groups that this node no longer hosts, until their work in flight has finished.
     var retiring: Set<ShardID> = []
-    /// The epoch that the node above was last told of.
+    /// The map epoch that was last reported to the node.
     var toldEpoch: UInt64
     let standings: ReplicaStandings
     let writer: any LogWriter
@@ -36,33 +36,36 @@ final class RaftDriver: @unchecked Sendable {
     let loop: any EntityLoop
     let clock: any NodeClock
     var groups: [ReplicaGroup?]
-    /// Groups that have had an input since they were last asked what they want.
+    /// The groups that have had an input since their output was last taken.
     var dirty: [ShardID] = []
-    /// Messages by the place of their node among the map's members; there are none outside ``flush()``.
+    /// Outgoing messages, indexed like the map's members. Empty outside ``flush()``.
     var outbox: [[RaftPayload.Item]] = []
-    /// What is to be written: terms and votes, for which the log keeps a reserve, apart from what needs space.
+    /// The open submissions. `promises` has terms and votes, which may use the log's reserved space; `writes` has
+    /// everything else.
     var promises = LogSubmission()
     var writes = LogSubmission()
-    /// What the writer has not taken yet, or refused, in order.
+    /// The submissions that the writer has refused or not yet accepted, in order.
     var unwritten: [LogSubmission] = []
     var submitted: UInt64 = 0
-    /// The disk is full: nothing is tried until the next tick, and then one piece before the others.
+    /// Set when the disk is full. Nothing is retried until the next tick, and then a single submission goes first as a
+    /// probe.
     var isRefused = false
     var mustProbe = false
-    /// Pieces that need space and are in the writer's hands. Only when it has none is anything tried again, or what was
-    /// refused could be overtaken.
+    /// The submissions at the writer that need space. Retries wait until there are none, or a refused one could be
+    /// overtaken.
     var spaceUnderWay = 0
     /// Counts the refusals.
     var writeRound: UInt64 = 1
-    /// By group, the writes with entries that are not durable yet: nothing of that group may overtake them.
+    /// For each group, the writes with entries that are not yet durable. No other write of that group may overtake
+    /// them.
     var writesUnderWay: [Int]
     var leaderChanges: [(ShardID, NodeID?)] = []
     var links: Set<NodeID> = []
     /// The tick at which each link came up.
     var linkedSince: [NodeID: UInt64] = [:]
-    /// The tick of the last hint about a node.
+    /// The tick from which the next hint about each node is accepted.
     var hintedAt: [NodeID: UInt64] = [:]
-    /// What nodes have last said of themselves.
+    /// The fitness that each peer last reported.
     var peerFitness: [NodeID: BeatPayload.Fitness] = [:]
     /// A peer that others reach, and this node does not.
     var missingLink: NodeID?
@@ -73,19 +76,19 @@ final class RaftDriver: @unchecked Sendable {
     var refusedAt: UInt64 = 0
     var duty = LeaderDuty.leads
     var isDraining = false
-    /// Groups that are to campaign, some in each tick.
+    /// The groups that must campaign, a limited number in each tick.
     var campaigns: [ShardID] = []
-    /// Groups that are to be asked for their state, and how many have been.
+    /// The groups that wait to be asked for a snapshot, and the number of snapshots in progress.
     var snapshotQueue: [ShardID] = []
     var snapshotsUnderWay = 0
     var transfers: [SnapshotTransfer.Receiver: SnapshotTransfer] = [:]
     var snapshotCounters = SnapshotCounters()
-    /// What is being removed for good.
+    /// The current purge.
     var purge: Purge?
     var counts = RaftCounts()
-    /// When the inputs that are being taken were given.
+    /// When the current batch of inputs was taken.
     private var takenAt = Instant.zero
-    /// Empty, with the room that the last inputs had.
+    /// An empty buffer that retains the capacity of the previous batch.
     private var spareInputs: [ReplicatedLog.Input] = []
     var compactedAt = Instant.zero
     var ticks: UInt64 = 0
@@ -120,7 +123,7 @@ final class RaftDriver: @unchecked Sendable {
             let snapshot = try found?.snapshot.flatMap { try snapshotStorage?.load(group: shard.number, mark: $0) }
             try add(shard, restored(shard, found, snapshot, mayBeHidden: recovered.mayHideGroups), found, snapshot)
         }
-        // What was left when this node ended on its way out.
+        // Delete groups that were being removed when this node stopped.
         for found in recovered.groups
         where found.group >= groups.count || groups[Int(found.group)] == nil {
             promises.add(.forget(group: found.group))
@@ -156,9 +159,9 @@ final class RaftDriver: @unchecked Sendable {
 
     var hasUncommittedProposals: Bool { groups.contains { $0?.measures == true } }
 
-    // MARK: inputs
+    // MARK: Inputs
 
-    /// Takes the inputs that `fetch` gives in return for an empty list.
+    /// Handles the inputs that `fetch` swaps into an empty buffer.
     func take(fetching fetch: (inout [ReplicatedLog.Input]) -> Void) {
         var inputs = exchange(&spareInputs, with: [])
         fetch(&inputs)
@@ -213,7 +216,7 @@ final class RaftDriver: @unchecked Sendable {
         }
     }
 
-    /// Changes a group, which is asked later what it wants.
+    /// Changes a group, and marks it so that ``flush()`` takes its output.
     func touch(_ shard: ShardID, _ body: (ReplicaGroup) -> Void) {
         guard shard.number < groups.count, let group = groups[Int(shard.number)] else { return }
         touch(group, body)
@@ -227,12 +230,12 @@ final class RaftDriver: @unchecked Sendable {
         dirty.append(group.shard)
     }
 
-    // MARK: outputs
+    // MARK: Outputs
 
-    /// Carries out what the touched groups want, until none wants anything.
+    /// Carries out the output of the changed groups, until none has any left.
     func flush() {
         while !dirty.isEmpty {
-            // Those that are touched meanwhile come behind these.
+            // Groups that change meanwhile are appended after these.
             let count = dirty.count
             if count > 1 { dirty.sort() }
             for place in 0..<count { carryOut(dirty[place]) }

@@ -37,21 +37,21 @@ struct RaftPayload: WireValue, Equatable {
     init(from reader: inout ByteReader) throws(WireError) { items = try reader.readList(limit: Self.itemLimit) }
 }
 
-/// The payload of a `beat` frame and of its answer: shards with the term in which they are led, or followed, and how the
-/// sender is.
+/// The payload of a `beat` frame and of its response: the shards that the sender leads or follows, with their terms,
+/// and the sender's clock and fitness.
 struct BeatPayload: WireValue, Equatable {
     struct Item: WireValue, Equatable {
         let shard: ShardID
         let term: UInt64
         let health: Health
 
-        /// What keeps a follower from leading.
+        /// The reasons why a follower cannot lead.
         struct Health: OptionSet {
             let rawValue: UInt64
 
             /// Its log was damaged, and it does not vote before it has an entry of a later term.
             static let awaitsTerm = Health(rawValue: 1)
-            /// It holds another state than its leader.
+            /// Its state differs from its leader's.
             static let differs = Health(rawValue: 2)
             static let bits: UInt64 = 2
             static let all: Health = [.awaitsTerm, .differs]
@@ -79,7 +79,7 @@ struct BeatPayload: WireValue, Equatable {
     /// Whether a node should lead.
     enum Fitness: UInt8 {
         case unfit, fit
-        /// Nothing is wrong with it, but some node does not reach it: it leads where no fit one does.
+        /// The node is healthy, but some node cannot reach it. It leads only if no fit node can.
         case partlyReached
     }
 
@@ -104,8 +104,8 @@ struct BeatPayload: WireValue, Equatable {
         items = try reader.readList(limit: ShardMap.groupLimit)
         clock = try reader.readInstant()
         let tag = try reader.read(UInt8.self)
-        guard let told = Fitness(rawValue: tag) else { throw .unknownTag("fitness of a node", Int(tag)) }
-        fitness = told
+        guard let decoded = Fitness(rawValue: tag) else { throw .unknownTag("fitness of a node", Int(tag)) }
+        fitness = decoded
     }
 }
 

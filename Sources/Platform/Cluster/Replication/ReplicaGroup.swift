@@ -1,58 +1,58 @@
 internal import Consensus
 internal import Primitives
 
-/// One group as its driver sees it: the Raft value, the shard above it, and what waits between them. Confined to the
-/// driver's loop.
+/// The driver's state for one group: the Raft state machine, the callback to its shard, and the work that waits between
+/// them. Confined to the driver's loop.
 final class ReplicaGroup {
-    /// Records whose way to the commit is measured at a time; further ones are not.
+    /// The maximum number of records whose commit latency is being measured. Further ones are not measured.
     private static let measuredLimit = 4_096
 
     let shard: ShardID
-    /// The nodes with a vote; the first leads when all is well.
+    /// The voters' nodes. The first is the preferred leader.
     private(set) var nodes: [NodeID] = []
-    /// All members with their nodes, learners too; too few to be worth hashing.
+    /// All members with their nodes, including learners. There are too few to need a dictionary.
     private var names: [(node: NodeID, replica: ReplicaID)] = []
-    /// The configuration and the map that ``nodes`` and ``names`` are of.
+    /// The configuration revision and map epoch from which ``nodes`` and ``names`` were computed.
     private var known: (revision: UInt64, epoch: UInt64)?
     private let standings: ReplicaStandings
-    /// How far the registry was told last that the group is, and the tick from which on it may be told again.
+    /// The stage of a move that was last reported to the registry, and the tick from which it may be reported again.
     var toldStage: MoveStage?
     var tellAt: UInt64 = 0
     var raft: RaftGroup
-    /// Set when the shard is open; nothing is taken from the group before.
+    /// Delivers events to the shard. It is set when the shard opens; no output is taken from the group before that.
     var tell: (@Sendable (ShardLogEvent) -> Void)?
-    /// It is on the driver's list of groups to ask what they want.
+    /// Whether the group is in the driver's list of groups with output.
     var isDirty = false
-    /// This node keeps it no more: it takes no inputs.
+    /// Whether this node has stopped hosting the group, which then takes no inputs.
     private(set) var hasEnded = false
-    /// The term in which the shard has been told that it leads.
+    /// The term for which the shard has received a `leading` event.
     var leadingTerm: UInt64?
-    /// Records that the group could not take at once, in order, and when they came.
+    /// The records that Raft could not accept yet, in order, with their arrival times.
     var waiting: ArraySlice<(record: ReplicatedLog.Proposal, at: Instant)> = []
-    /// Records that were appended here and are not known to be committed, and when they came.
+    /// The records appended here that are not known to be committed, with their arrival times.
     private var proposed: ArraySlice<(index: UInt64, at: Instant)> = []
     /// How often this replica became leader, and the last term that was counted.
     var changes = LeaderChanges()
     var countedTerm: UInt64 = 0
-    /// What made it campaign last.
+    /// The reason for its latest campaign.
     var campaignReason = LeaderChanges.Reason.timeout
-    /// The last index told to the shard.
+    /// The last index delivered to the shard.
     var told: UInt64
     var snapshots: SnapshotProgress
-    /// Reads that are confirmed and wait for what they must have seen.
+    /// Confirmed reads that wait until their read index has been delivered.
     var reads: [ReadIndex] = []
-    /// What keeps other nodes from leading it, as they say.
+    /// The reasons that other nodes have reported for being unable to lead this group.
     var unwell: [NodeID: BeatPayload.Item.Health] = [:]
-    /// The shard above holds another state than its leader's.
+    /// Whether the local shard's state differs from its leader's.
     var differs = false
-    /// The tick since which nobody is known to lead it.
+    /// The tick since which the group has had no known leader.
     var leaderlessSince: UInt64?
-    /// The leadership that the last look at the leaders found.
+    /// The value of ``leadingTerm`` at the last leadership check.
     var seenLeading: UInt64?
-    /// The tick from which on it may be handed over again, and how often that was tried.
+    /// The earliest tick for the next leadership transfer, and the number of transfers attempted.
     var transferAt: UInt64 = 0
     var transfers = 0
-    /// False while the log of this node knows the group as damaged.
+    /// False while this node's log marks the group as damaged.
     private var isSettled: Bool
 
     init(
@@ -68,16 +68,16 @@ final class ReplicaGroup {
         refresh(map)
     }
 
-    /// The member on a node; of two, the later one.
+    /// Returns the member on a node. If there are two, returns the newer one.
     func replica(on node: NodeID) -> ReplicaID? { names.last { $0.node == node }?.replica }
 
-    /// Whether this replica decides alone.
+    /// Whether this replica is the only voter.
     var isAlone: Bool { raft.configuration.voters == [raft.id] && !raft.configuration.isJoint }
 
-    /// Whether this replica, as far as it knows itself, is no member: it is to become one, or has been one.
+    /// Whether this replica is absent from its own configuration: it is about to join, or has been removed.
     private var isOutside: Bool { !raft.configuration.contains(raft.id) }
 
-    /// Looks again who belongs to the group; its own configuration is the truth, the map gives names and the order.
+    /// Recomputes the members. The group's configuration is authoritative; the map supplies node names and their order.
     func refresh(_ map: ShardMap) {
         let revision = raft.configurationRevision
         if let known, known.epoch == map.epoch, known.revision == revision { return }
@@ -95,7 +95,7 @@ final class ReplicaGroup {
         }
     }
 
-    /// This node keeps the group no more; the shard is told nothing after this.
+    /// Ends the group on this node. The shard receives no events after this.
     func end() {
         follow()
         standings.set(shard, .member)
@@ -106,7 +106,7 @@ final class ReplicaGroup {
         reads = []
     }
 
-    /// The shard is open: it hears first what a snapshot of this node holds.
+    /// Opens the shard. Its first event is the local snapshot, if there is one.
     func open(_ tell: @escaping @Sendable (ShardLogEvent) -> Void) {
         self.tell = tell
         guard let found = snapshots.restored else { return }
@@ -114,8 +114,8 @@ final class ReplicaGroup {
         tell(.restored(index: found.mark.index, state: found.state))
     }
 
-    /// Goes on from a snapshot of a peer, which is stored here by now.
-    /// - Returns: false if it brings nothing new.
+    /// Resumes from a peer's snapshot, which has already been stored locally.
+    /// - Returns: false if the snapshot is not newer than the local state.
     func install(_ snapshot: GroupSnapshot) -> Bool {
         guard let tell, raft.installSnapshot(snapshot.mark) else { return false }
         follow()
@@ -127,7 +127,7 @@ final class ReplicaGroup {
         return true
     }
 
-    /// Tells the shard that it leads no more, if it believes so.
+    /// Sends the shard a `following` event if it believes that it leads.
     private func follow() {
         guard leadingTerm != nil, let tell else { return }
         leadingTerm = nil
@@ -136,12 +136,12 @@ final class ReplicaGroup {
         tell(.following)
     }
 
-    /// Whether the driver has anything to carry out for it.
+    /// Whether the group has output for the driver.
     var wantsAttention: Bool {
         tell != nil && (raft.hasReady || !waiting.isEmpty || (leadingTerm == nil && raft.hasSettled))
     }
 
-    /// What keeps this replica from leading.
+    /// The reasons why this replica cannot lead.
     var health: BeatPayload.Item.Health {
         var health: BeatPayload.Item.Health = differs ? .differs : []
         if raft.condition != .intact { health.insert(.awaitsTerm) }
@@ -154,7 +154,7 @@ final class ReplicaGroup {
         tell?(.leading(term: raft.term))
     }
 
-    /// True once, when a damaged log is whole again.
+    /// Returns true once, when a damaged log has been repaired.
     func settles() -> Bool {
         guard !isSettled, raft.condition == .intact else { return false }
         isSettled = true
@@ -172,23 +172,23 @@ final class ReplicaGroup {
         if case .timeoutNow = message.body, raft.role == .candidate { campaignReason = .transfer }
     }
 
-    /// Appends a record of the leader of `term`. One that leads no more appends nothing.
-    /// - Parameter now: when the record came.
+    /// Appends a record for the leader of `term`. Does nothing if this replica no longer leads in that term.
+    /// - Parameter now: when the record arrived.
     func propose(_ record: ReplicatedLog.Proposal, term: UInt64, at now: Instant) {
         guard leadingTerm == term, raft.role == .leader, raft.term == term else { return }
         if waiting.isEmpty, accept(record, at: now) { return }
         waiting.append((record, now))
     }
 
-    /// Tries again what could not be taken.
+    /// Retries the records that Raft could not accept.
     func proposeWaiting() {
         while let next = waiting.first, accept(next.record, at: next.at) { waiting.removeFirst() }
     }
 
-    /// Whether a record is under way whose time to its commit is measured.
+    /// Whether a record is in flight whose commit latency is being measured.
     var measures: Bool { !proposed.isEmpty }
 
-    /// Counts how long what has been told as committed was under way.
+    /// Records the commit latency of the records that have been delivered.
     func measureCommits(at now: Instant, into buckets: inout LatencyBuckets) {
         while let first = proposed.first, first.index <= told {
             buckets.add(microseconds: UInt64(clamping: (now - first.at).microseconds))
@@ -196,7 +196,7 @@ final class ReplicaGroup {
         }
     }
 
-    /// False when it has to wait.
+    /// Returns false if the record must wait.
     private func accept(_ record: ReplicatedLog.Proposal, at time: Instant) -> Bool {
         do {
             let index = try raft.propose(record.bytes)
@@ -214,7 +214,7 @@ final class ReplicaGroup {
         }
     }
 
-    /// Tells the shard what a ``Ready`` brought, in the order in which it has to hear it.
+    /// Delivers the events of a ``Ready`` to the shard, in the order that the shard requires.
     func tell(_ ready: Ready) {
         guard let tell else { return }
         if let term = leadingTerm, raft.role != .leader || raft.term != term { follow() }

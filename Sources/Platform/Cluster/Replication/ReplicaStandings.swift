@@ -1,13 +1,13 @@
 internal import Primitives
 internal import Synchronization
 
-/// What the replicas of a node are in their groups, for whoever asks on another loop.
+/// The standing of each of a node's replicas in its group, readable from any loop.
 final class ReplicaStandings: Sendable {
     enum Standing: Sendable {
-        /// It decides alone: whoever has no peer cannot have been deposed. Said before anybody else could vote.
+        /// The only voter, which cannot have been deposed. This is updated before any other replica could vote.
         case alone
         case member
-        /// It is kept, but the group does not count it: it hears from nobody who leads.
+        /// Hosted here but not a member of the group, so no leader contacts it.
         case outside
     }
 

@@ -3,11 +3,11 @@ public import NodeLog
 public import Primitives
 internal import Synchronization
 
-/// Why a node's log cannot go on.
+/// Why a node's log cannot continue.
 public enum LogFailure: Sendable, CustomStringConvertible {
-    /// A group has found that a promise of Raft is broken.
+    /// A group has detected a violation of one of Raft's guarantees.
     case brokenPromise(String)
-    /// The write-ahead log refuses what fits no log: a defect.
+    /// The write-ahead log has refused an inconsistent write, which is a defect.
     case refused(LogError)
     /// The disk is full, and the reserve for terms and votes is used up.
     case noSpaceForVotes
@@ -24,7 +24,7 @@ public enum LogFailure: Sendable, CustomStringConvertible {
 /// Whether a node should lead, and why not.
 public enum LeaderDuty: Sendable, Equatable, CustomStringConvertible {
     case leads
-    /// The median of the cluster's clocks is so far ahead of this node's (behind, where negative).
+    /// The median of the cluster's clocks is this far ahead of this node's clock (behind, if negative).
     case clockIsOff(by: TimeSpan)
     case diskIsFull
     /// Other nodes reach this peer, and this one does not.
@@ -46,29 +46,30 @@ public enum LeaderDuty: Sendable, Equatable, CustomStringConvertible {
     }
 }
 
-/// The replicated log of a node: one Raft group for each shard that it keeps, over one write-ahead log.
+/// A node's replicated log: one Raft group for each shard that it hosts, over one write-ahead log.
 ///
-/// Groups live on one loop that runs no entity code; shards reach it through an inbox that is emptied in batches.
+/// The groups run on one loop that runs no entity code. Shards reach it through an inbox that is drained in batches.
 public final class ReplicatedLog: ShardLog {
-    /// What a node's groups are made from.
+    /// The settings of a node's groups.
     public struct Settings: Sendable {
         public var node: NodeID
         public var map: ShardMap
         public var raft: RaftSettings
         public var tick: TimeSpan
         public var seed: UInt64
-        /// A group is asked for a snapshot after so many bytes of records, or after as many as its last one had.
+        /// A group takes a snapshot after this many bytes of records, or after the size of its last snapshot if that is
+        /// larger.
         public var snapshotBytes: Int
-        /// Bytes handed to the writer in one piece, and what one group has more: far below what the log takes at once,
-        /// half a segment.
+        /// The size at which a submission to the writer is closed; one group's write can exceed it. It is far below the
+        /// log's limit of half a segment.
         public var submissionBytes = 4 << 20
         /// How long a busy node collects proposals for one round of replication. Zero sends each at once.
         public var commitInterval = TimeSpan.zero
-        /// Called when the log cannot go on. It has stopped by then; the node must end.
+        /// Called when the log cannot continue. The log has already stopped, and the node must exit.
         public var die: @Sendable (LogFailure) -> Void
-        /// Told when the node should lead no more, and when it should again.
+        /// Called when the node should stop leading, and when it may lead again.
         public var dutyChanged: @Sendable (LeaderDuty) -> Void = { _ in }
-        /// Told when another node leads a shard, or none does, as far as this one knows.
+        /// Called when this node learns that a shard has a new leader, or none.
         public var leaderChanged: @Sendable (ShardID, NodeID?) -> Void = { _, _ in }
         /// Always nil outside the simulator.
         public var planted: PlantedBug?
@@ -89,34 +90,35 @@ public final class ReplicatedLog: ShardLog {
         }
     }
 
-    /// Architecture, section 7; the driver vouches for idle groups.
+    /// The default Raft settings. The driver's beats replace the heartbeats of idle groups.
     public static var defaultSettings: RaftSettings {
         var settings = RaftSettings()
         settings.heartbeatsByDriver = true
         settings.entryBytes = LogLimits.entryBytes
-        // Proposals wait while a transfer is under way, so that also a busy heir catches up.
+        // Proposals wait during a transfer, so that the successor catches up even in a busy group.
         settings.transferLag = 1_024
         return settings
     }
 
-    /// For a tick of 20 ms: elections after 10 to 15 ticks without a word, where they are usually after 20 to 30 of 50 ms.
+    /// Settings for a tick of 20 ms, with an election timeout of 10 to 15 ticks. The default is 20 to 30 ticks of 50
+    /// ms.
     public static var quickSettings: RaftSettings {
         var settings = defaultSettings
         settings.heartbeatTicks = 1
         settings.electionTicks = 10
         settings.electionJitterTicks = 5
-        // As long as usual: a hand-over waits for an heir, not for a loss.
+        // The same duration as by default, because this timeout waits for the successor and does not detect failures.
         settings.transferTicks = 50
         return settings
     }
 
-    /// A record, and whether somebody beside another replica waits for its commit.
+    /// A record, and whether a client on another replica's node waits for its commit.
     struct Proposal: Sendable {
         let bytes: [UInt8]
         let isAwaited: Bool
     }
 
-    /// What is large and seldom is `indirect`, or every input would be as large.
+    /// Large, rare cases are `indirect`, so that they do not enlarge every input.
     enum Input: Sendable {
         case open(ShardID, @Sendable (ShardLogEvent) -> Void)
         case propose(ShardID, term: UInt64, Proposal)
@@ -161,11 +163,11 @@ public final class ReplicatedLog: ShardLog {
     private let listener: Mutex<ShardLogListener> = Mutex(ShardLogListener())
 
     /// - Parameters:
-    ///   - recovered: what the node's log held at its start.
-    ///   - shelf: keeps the snapshots; without one the log grows for ever.
-    ///   - loop: runs the groups; no entity code.
-    /// - Throws: ``RestoreError`` when what was recovered makes no sense as a group's log, ``SnapshotError`` when a
-    ///   snapshot that the log counts on cannot be read.
+    ///   - recovered: the content of the node's log at its start.
+    ///   - snapshotStorage: stores the snapshots. Without it, the log grows for ever.
+    ///   - loop: runs the groups, and no entity code.
+    /// - Throws: ``RestoreError`` if the recovered data is not a valid Raft log; ``SnapshotError`` if a snapshot that
+    ///   the log needs cannot be read.
     public init(
         _ settings: Settings, recovered: RecoveredLog, writer: any LogWriter, snapshotStorage: (any SnapshotStorage)?,
         loop: any EntityLoop, clock: any NodeClock
@@ -208,7 +210,7 @@ public final class ReplicatedLog: ShardLog {
 
     public func stop() { loop.execute { [driver] in driver.stop() } }
 
-    // MARK: from shards and links
+    // MARK: Inputs from shards and links
 
     public func open(_ shard: ShardID, tell: @escaping @Sendable (ShardLogEvent) -> Void) { give(.open(shard, tell)) }
 
@@ -232,12 +234,12 @@ public final class ReplicatedLog: ShardLog {
 
     public func purge(_ order: PurgeOrder, _ answer: @escaping @Sendable (Bool) -> Void) { give(.purge(order, answer)) }
     public func missesLink(to peer: NodeID?) { give(.missesLink(peer)) }
-    public func drain() { giveAfterBatch(.drain) }
-    public func report(_ body: @escaping @Sendable ([ShardReport]) -> Void) { giveAfterBatch(.report(body)) }
-    public func figures(_ body: @escaping @Sendable (LogFigures) -> Void) { giveAfterBatch(.figures(body)) }
+    public func drain() { enqueueAfterBatch(.drain) }
+    public func report(_ body: @escaping @Sendable ([ShardReport]) -> Void) { enqueueAfterBatch(.report(body)) }
+    public func figures(_ body: @escaping @Sendable (LogFigures) -> Void) { enqueueAfterBatch(.figures(body)) }
 
     public func transfer(_ shard: ShardID, to heir: NodeID, begun: @escaping @Sendable (Bool) -> Void = { _ in }) {
-        giveAfterBatch(.transfer(shard, to: heir, begun: begun))
+        enqueueAfterBatch(.transfer(shard, to: heir, begun: begun))
     }
 
     public func leader(of shard: ShardID) -> NodeID? { leaders.withLock { $0[shard] } }
@@ -253,28 +255,28 @@ public final class ReplicatedLog: ShardLog {
         }
     }
 
-    /// What was sent to whom was taken for the leader before may be lost: the node hears of it, and says again what matters.
+    /// Schedules a notification to the node, which retransmits what it may have sent to the previous presumed leader.
     private func noteCorrected(_ shard: ShardID) {
         let now = clock.now
-        tellCorrected(corrections.withLock { $0.note(shard, at: now) }, now)
+        scheduleCorrections(corrections.withLock { $0.note(shard, at: now) }, now)
     }
 
-    private func tellCorrected(_ moment: Instant?, _ now: Instant) {
+    private func scheduleCorrections(_ moment: Instant?, _ now: Instant) {
         guard let moment else { return }
         loop.schedule(after: moment - now) { [weak self] in
             guard let self else { return }
             let (shards, next) = corrections.withLock { $0.take(at: moment) }
             if !shards.isEmpty { listener.withLock { $0 }.leadersChanged(shards) }
-            tellCorrected(next, clock.now)
+            scheduleCorrections(next, clock.now)
         }
     }
 
-    /// The map that is followed.
+    /// The current shard map.
     public var map: ShardMap { followed.withLock { $0 } }
 
     public func follow(_ map: ShardMap) { give(.follow(map)) }
 
-    /// Guesses who leads the groups that this node does not keep, or that do not count it yet: it hears nothing of them.
+    /// Guesses the leaders of the groups in which this node has no member, because no leader of theirs contacts it.
     private func guessLeaders(of groups: [ShardID], by next: ShardMap) {
         for group in groups {
             let counts = next.hosts(node, group) && !standings.isOutside(group)
@@ -284,17 +286,17 @@ public final class ReplicatedLog: ShardLog {
 
     public func received(_ frame: Frame, from peer: NodeID) { give(.frame(frame, peer)) }
     public func linkChanged(_ peer: NodeID, isUp: Bool) {
-        if !isUp { passOver(peer) }
+        if !isUp { skipGuesses(peer) }
         give(.link(peer, isUp: isUp))
     }
 
     public func suspected(_ peer: NodeID) {
-        passOver(peer)
+        skipGuesses(peer)
         give(.suspected(peer))
     }
 
-    /// A node does not answer: of the groups that this one does not keep, somebody else may lead those that it led.
-    private func passOver(_ peer: NodeID) {
+    /// Moves the guesses away from a peer that does not respond, since other nodes may now lead its groups.
+    private func skipGuesses(_ peer: NodeID) {
         let map = map
         for group in map.groups where leader(of: group) == peer {
             denied(group, by: peer, leader: nil)
@@ -322,7 +324,7 @@ public final class ReplicatedLog: ShardLog {
     }
 
     /// Sends the open batch at once, followed by an input that must not overtake it.
-    private func giveAfterBatch(_ input: Input) {
+    private func enqueueAfterBatch(_ input: Input) {
         batch.withLock { $0.inputs.append(input) }
         loop.execute { [weak self] in self?.empty(withBatch: true) }
     }
@@ -340,19 +342,19 @@ public final class ReplicatedLog: ShardLog {
         }
     }
 
-    /// The state of each group, for operators and tests; called back on the log's loop, at once by whoever is on it.
+    /// Reports the status of each group, for operators and tests. `body` runs on the log's loop.
     public func status(_ body: @escaping @Sendable ([ShardID: RaftStatus]) -> Void) {
         loop.execute { [driver] in body(driver.status) }
     }
 
-    /// What became of snapshots; called back on the log's loop, at once by whoever is on it.
+    /// Reports the snapshot counters. `body` runs on the log's loop, at once if the caller is on it.
     public func snapshotCounters(_ body: @escaping @Sendable (SnapshotCounters) -> Void) {
         if loop.isCurrent { return body(driver.snapshotCounters) }
         loop.execute { [driver] in body(driver.snapshotCounters) }
     }
 
-    /// The members of each group that is led here, for invariant checks; called back on the log's loop, at once by whoever
-    /// is on it.
+    /// Reports the configuration of each group that this node leads, for invariant checks. `body` runs on the log's
+    /// loop, at once if the caller is on it.
     public func configurations(_ body: @escaping @Sendable ([LedConfiguration]) -> Void) {
         if loop.isCurrent { return body(driver.configurations) }
         loop.execute { [driver] in body(driver.configurations) }

@@ -1,6 +1,6 @@
 public import Primitives
 
-/// What one node knows of its replica of a shard, for operators. A leader tells of its followers, too.
+/// The status of one node's replica of a shard, for operators. A leader's report also covers its followers.
 public struct ShardReport: Sendable, Equatable, WireValue {
     public enum Role: UInt8, Sendable {
         case follower = 1
@@ -8,10 +8,10 @@ public struct ShardReport: Sendable, Equatable, WireValue {
         case leader = 3
     }
 
-    /// Whether the replica's log is whole.
+    /// Whether the replica's log is complete.
     public enum Condition: UInt8, Sendable {
         case intact = 1
-        /// The end of its log was damaged: it counts again when it has been given what is lost.
+        /// The end of its log was damaged. The replica counts again once it has received the lost entries.
         case tailUncertain = 2
         /// Parts of its log are missing; it is fetching them.
         case repairing = 3
@@ -49,14 +49,14 @@ public struct ShardReport: Sendable, Equatable, WireValue {
     public var condition: Condition
     public var term: UInt64
     public var leader: NodeID?
-    /// Everybody who keeps the shard, by the configuration in force.
+    /// All nodes that host the shard, according to the current configuration.
     public var nodes: [NodeID]
     public var commit: UInt64
     public var applied: UInt64
     /// The last entry of the log.
     public var last: UInt64
     public var snapshot: UInt64
-    /// Of its newest snapshot and of the records behind it.
+    /// The size of its newest snapshot and of the records after it.
     public var bytes: UInt64
     /// Empty unless the replica leads.
     public var followers: [Follower]

@@ -1,34 +1,34 @@
 internal import NodeLog
 
-/// The archives of a node's groups, as the node uses them.
+/// The node's operations on its groups' archives.
 extension SnapshotFiles {
     enum Fetched {
         case next(UInt64)
-        /// The file is whole and in its place.
+        /// The file is complete and installed.
         case complete
         case failed
     }
 
-    /// - Returns: false where it waits in memory, since it could not be written.
+    /// - Returns: false if the part could not be written, and waits in memory.
     mutating func store(_ part: ArchivePart, group: UInt32) -> Bool {
         archive.store(part.entries, part: part.number, group: group)
     }
 
-    /// Goes on merging: as far as a new part makes work, or one step.
+    /// Continues merging files: in proportion to the size of a new part, or by one step.
     mutating func tidy(after part: ArchivePart? = nil) {
         archive.tidy(inReturnFor: part?.entries.reduce(0) { $0 + $1.size } ?? 0)
     }
 
-    /// A file whose damage somebody has found; what cannot be renamed is found again.
+    /// Marks a file as damaged. If it cannot be renamed, the damage is detected again later.
     mutating func distrust(_ name: ArchiveName, group: UInt32) {
         try? archive.distrust(name, group: group)
         lacking.insert(group)
     }
 
-    /// Tries again what waits for a full disk; true when nothing waits any more.
+    /// Retries the writes that a full disk refused. Returns true if none is left.
     mutating func settle(group: UInt32) -> Bool { (try? archive.settle(group: group)) != nil }
 
-    /// Retention has let go of what came before this part.
+    /// Deletes the parts before this one, whose retention has expired.
     package mutating func retain(from part: UInt64, group: UInt32) {
         try? archive.letGo(before: part, group: group)
         retained[group, default: [:]][ArchiveSeries(part: part)] = part
@@ -38,20 +38,20 @@ extension SnapshotFiles {
         parts.clamped(to: (retained[group]?[ArchiveSeries(part: parts.lowerBound)] ?? 0)..<UInt64.max)
     }
 
-    /// The first of these that is missing: nil where none is, or the disk does not say.
+    /// Returns the first missing part in the range. Returns nil if none is missing, or the disk cannot be read.
     func missingPart(group: UInt32, of parts: Range<UInt64>) -> UInt64? {
         (try? archive.missing(group: group, of: parts)).flatMap(\.self)
     }
 
-    /// Reads all of the file that holds a part.
-    /// - Returns: the first part behind it; nil where it is missing or damaged.
+    /// Verifies the whole file that contains a part.
+    /// - Returns: the first part after that file, or nil if the file is missing or damaged.
     mutating func prove(_ part: UInt64, group: UInt32) -> UInt64? {
         let end = archivePiece(holding: part, group: group, at: 0)?.name.parts.upperBound
         if end == nil { lacking.insert(group) }
         return end
     }
 
-    /// Nil where the part is not here, either.
+    /// Returns nil if this node does not have the part either.
     func archivePiece(holding part: UInt64, group: UInt32, at offset: UInt64) -> ArchivePiece? {
         guard let piece = try? archive.piece(holding: part, group: group, at: offset) else { return nil }
         return ArchivePiece(name: piece.name, total: piece.total, bytes: piece.bytes)

@@ -2,12 +2,12 @@ public import Consensus
 public import NodeLog
 internal import Primitives
 
-/// The committed state of a group at a place of its log.
+/// The committed state of a group at a position of its log.
 public struct GroupSnapshot: Sendable, Equatable {
     public let group: UInt32
     public let mark: SnapshotMark
     public let state: [UInt8]
-    /// The parts of the archive without which the state is not whole.
+    /// The archive parts that belong to the state.
     public let parts: Range<UInt64>
     /// The same for the feed and the history.
     public let laterSeries: [Range<UInt64>]
@@ -25,26 +25,26 @@ public struct GroupSnapshot: Sendable, Equatable {
     var storedMark: StoredMark { StoredMark(index: mark.index, term: mark.term) }
 }
 
-/// The snapshots of a node's groups as a driver wants them: stored whole, sent and taken in pieces.
+/// The snapshot files of a node's groups. A snapshot is stored whole, and sent and received in pieces.
 ///
-/// A file holds the mark with its configuration and the range of parts in its header, and the state as its content.
+/// A file's header has the mark, with its configuration, and the range of archive parts. Its content is the state.
 public struct SnapshotFiles {
-    /// What became of a piece that a peer sent.
+    /// The result of receiving a piece from a peer.
     package enum Taken: Sendable, Equatable {
-        /// The next one has to begin here.
+        /// The next piece must start here.
         case next(SnapshotPlace)
-        /// The file is whole and in its place, and so are all parts of the archive that belong to it.
+        /// The file is complete and installed, as are all of its archive parts.
         case complete(GroupSnapshot)
     }
 
     private let store: SnapshotStore
-    /// What entities have put aside; it is part of what a snapshot stands for.
+    /// The entities' archives, which are part of the state that a snapshot represents.
     package var archive: ArchiveStore
-    /// The first part of a group that retention has not let go, as last heard.
+    /// The first retained part of each group and series, as last reported.
     var retained: [UInt32: [ArchiveSeries: UInt64]] = [:]
     /// Groups of which a part was needed and could not be read.
     var lacking: Set<UInt32> = []
-    /// One transfer a group; a newer one replaces it.
+    /// At most one incoming transfer for each group. A newer one replaces it.
     private var receivers: [UInt32: (mark: StoredMark, receiver: SnapshotReceiver)] = [:]
 
     public init(_ disk: any Disk) {
@@ -53,7 +53,7 @@ public struct SnapshotFiles {
     }
 
     package mutating func save(_ snapshot: GroupSnapshot) throws(SnapshotError) {
-        // The log may be cut behind it.
+        // Write the waiting archive parts first, because the log may be truncated after this snapshot.
         do { try archive.settle(group: snapshot.group) } catch { throw .archive(error) }
         var header = ByteWriter()
         header.write(snapshot.mark)
@@ -93,12 +93,12 @@ public struct SnapshotFiles {
         }
     }
 
-    /// Lets go of what a group had here.
+    /// Deletes a group's files.
     package mutating func forget(group: UInt32) {
         receivers.removeValue(forKey: group)?.receiver.discard()
         retained[group] = nil
         lacking.remove(group)
-        // What stays holds committed state and takes room, no more.
+        // Files that cannot be deleted contain only committed state, so they merely waste space.
         do { try store.forget(group: group) } catch {}
         do { try archive.forget(group: group) } catch {}
     }
@@ -109,10 +109,10 @@ public struct SnapshotFiles {
         try store.purge(group: group)
     }
 
-    /// Keeps the map that the node follows beside the snapshots.
+    /// Stores the node's shard map next to the snapshots.
     package func keep(_ map: ShardMap) throws(DiskError) { try store.keep(map.encoded, as: Self.mapName) }
 
-    /// The map that was kept last, if any.
+    /// Returns the last stored map, if any.
     /// - Throws: ``WireError`` when it cannot be read, ``DiskError`` when the disk fails.
     public static func keptMap(on disk: any Disk) throws -> ShardMap? {
         try SnapshotStore(disk).kept(mapName).map { try ShardMap(decoding: $0) }
@@ -120,14 +120,15 @@ public struct SnapshotFiles {
 
     private static let mapName = "placement"
 
-    /// A piece of a file as it is.
+    /// Returns a range of a file's raw bytes.
     package mutating func piece(
         of group: UInt32, mark: StoredMark, at place: SnapshotPlace
     ) throws(SnapshotError) -> SnapshotPiece {
         let offset = place.offset
         let reader = try store.read(group: group, mark: mark)
         defer { reader.close() }
-        // The state says what belongs to it, not the folder: a new replica must not take over what this one has lost.
+        // Take the list of parts from the snapshot, not from the directory, so that a new replica does not inherit this
+        // one's gaps.
         let stored = try Self.parts(of: reader)
         let parts = retainedParts(of: stored.entities, group: group)
         let laterSeries = stored.later.map { retainedParts(of: $0, group: group) }
@@ -149,11 +150,12 @@ public struct SnapshotFiles {
             bytes: try store.piece(group: group, mark: mark, at: offset, count: LogLimits.snapshotBlockBytes))
     }
 
-    /// Takes a piece of a peer; one that does not fit says where to go on.
+    /// Receives a piece from a peer. If its offset is wrong, the result says where to continue.
     package mutating func take(_ piece: SnapshotPiece) throws(SnapshotError) -> Taken {
         let group = piece.shard.number
         if let file = piece.file { return try take(piece, of: file) }
-        // Parts first: after a crash recovery takes any whole file of a state, and asks for nothing more.
+        // Archive parts come first, because crash recovery accepts any complete snapshot file without checking for
+        // them.
         if let wanted = try missingPlace(piece) { return .next(wanted) }
         let receiver: SnapshotReceiver
         if let open = receivers[group], open.mark == piece.mark, open.receiver.totalBytes == piece.total {
@@ -165,7 +167,7 @@ public struct SnapshotFiles {
         }
         do throws(SnapshotError) { try receiver.write(piece.bytes, at: piece.offset) } catch {
             guard case .misplaced(let expected) = error else {
-                // After a failed sync nobody knows what the file holds.
+                // After a failed sync, the file's content is unknown.
                 receivers.removeValue(forKey: group)?.receiver.discard()
                 throw error
             }
@@ -193,10 +195,10 @@ public struct SnapshotFiles {
         return .next(try missingPlace(piece) ?? SnapshotPlace())
     }
 
-    /// The first part that belongs to the state and is not here.
+    /// Returns the first archive part that belongs to the snapshot and is missing here.
     private mutating func missingPlace(_ piece: SnapshotPiece) throws(SnapshotError) -> SnapshotPlace? {
         do throws(ArchiveError) {
-            // What waits in memory would not be there after a crash.
+            // Parts that wait in memory would be lost in a crash.
             try archive.settle(group: piece.shard.number)
             for parts in [piece.parts] + piece.laterSeries {
                 if let part = try archive.missing(group: piece.shard.number, of: parts) {

@@ -1,9 +1,9 @@
 package import NodeLog
 package import Primitives
 
-/// Where a transfer goes on.
+/// The position at which a snapshot transfer continues.
 package struct SnapshotPlace: WireValue, Equatable, Sendable {
-    /// A part of the archive, in whose file it is; nil in the state's file, which comes first.
+    /// A part in the archive file that is being sent; nil for the state's file, with which a transfer starts.
     package let part: UInt64?
     package let offset: UInt64
 
@@ -23,11 +23,11 @@ package struct SnapshotPlace: WireValue, Equatable, Sendable {
     }
 }
 
-/// The payload of a `snapshot` frame: a piece of a file on its way to a follower that is too far behind.
+/// The payload of a `snapshot` frame: a piece of a file for a follower that lags too far.
 package struct SnapshotPiece: WireValue, Equatable, Sendable {
     package let shard: ShardID
     package let mark: StoredMark
-    /// The file of the archive; nil for that of the state.
+    /// The archive file; nil for the state's file.
     package let file: ArchiveName?
     /// Parts of the archive that belong to the state, whether the sender has them or not.
     package let parts: Range<UInt64>
@@ -75,14 +75,14 @@ package struct SnapshotPiece: WireValue, Equatable, Sendable {
     }
 }
 
-/// The payload of a `snapshotAnswer` frame: how the transfer of a snapshot goes on.
+/// The payload of a `snapshotAnswer` frame: how the transfer continues.
 package struct SnapshotAnswer: WireValue, Equatable, Sendable {
     package enum Outcome: Equatable, Sendable {
-        /// The next piece has to begin here.
+        /// The next piece must start here.
         case next(SnapshotPlace)
-        /// The follower has what the snapshot says.
+        /// The follower has the snapshot's state.
         case installed
-        /// It could not be taken; begin anew.
+        /// The follower could not store the piece. The transfer must restart.
         case failed
     }
 

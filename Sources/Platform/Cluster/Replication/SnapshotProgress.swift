@@ -2,37 +2,38 @@ internal import Consensus
 internal import NodeLog
 internal import Primitives
 
-/// How far a group is with its own snapshots.
+/// The progress of a group's local snapshots.
 struct SnapshotProgress {
     enum Phase {
         case idle
-        /// Waits until fewer are under way.
+        /// Waits until fewer snapshots are in progress.
         case queued
         /// The shard was asked for its state up to this index.
         case asked(UInt64)
-        /// The state waits until the log beside it is on stable storage so far.
+        /// The state waits until the log is durable up to this index.
         case held(UInt64, CommittedState)
         case saving
     }
 
     var phase = Phase.idle
-    /// What the newest one covers.
+    /// The index of the newest snapshot.
     var index: UInt64 = 0
-    /// Bytes of records committed since its state was taken.
+    /// The bytes of records committed since the newest snapshot.
     var bytes = 0
-    /// Bytes of its state: a large state is stored more seldom, so that snapshots cost no more than the log.
+    /// The size of the newest snapshot. A large state is stored less often, so that snapshots cost no more than the
+    /// log.
     var size = 0
-    /// The tick at which its file was last doubted.
+    /// The tick at which its file was last suspected of damage.
     var doubtedAt: UInt64?
-    /// The next one is stored though nothing was committed since.
+    /// Forces a new snapshot even if nothing has been committed since the last one.
     var isRenewed = false
-    /// What was found at the start, for the shard when it is opened.
+    /// The snapshot found at startup, until the shard opens.
     var restored: GroupSnapshot?
 
     var isIdle: Bool { if case .idle = phase { true } else { false } }
 
-    /// How many times what makes a snapshot due this group waits for, from 1 to 1.5: groups that grow alike are not all stored
-    /// at once.
+    /// A factor from 1 to 1.5 on this group's snapshot threshold, so that groups that grow alike are not all stored at
+    /// once.
     private let stagger: Double
 
     init(_ found: GroupSnapshot?, of shard: ShardID) {
@@ -46,15 +47,15 @@ struct SnapshotProgress {
     func isDue(every limit: Int) -> Bool { isIdle && Double(bytes) >= Double(max(limit, size)) * stagger }
 }
 
-/// What a node has done with snapshots since its start.
+/// A node's snapshot counters since it started.
 public struct SnapshotCounters: Sendable, Equatable {
-    /// Own states put on the shelf, and those that could not be.
+    /// Local snapshots that were stored, and that could not be stored.
     public var stored: UInt64 = 0
     public var failed: UInt64 = 0
-    /// Transfers to followers that ended well, and those that did not.
+    /// Transfers to followers that succeeded, and that failed.
     public var sent: UInt64 = 0
     public var unsent: UInt64 = 0
-    /// States of peers that replaced this node's.
+    /// Snapshots from peers that replaced this node's state.
     public var installed: UInt64 = 0
 
     public init() {}
@@ -68,7 +69,7 @@ public struct SnapshotCounters: Sendable, Equatable {
     }
 }
 
-/// A snapshot on its way to a follower.
+/// A snapshot that is being sent to a follower.
 struct SnapshotTransfer {
     /// The follower of one group.
     struct Receiver: Hashable {
@@ -78,6 +79,6 @@ struct SnapshotTransfer {
 
     let mark: StoredMark
     let node: NodeID
-    /// When it last got on.
+    /// When the transfer last made progress.
     var movedAt: Instant
 }

@@ -1,6 +1,6 @@
 public import Primitives
 
-/// An entity that answers at once and logs nothing: it measures the path of a call.
+/// An entity that replies at once and logs nothing, for measuring the cost of a call.
 public struct EchoState: Entity {
     public struct Soft: Sendable { var count: UInt64 = 0 }
     public typealias Command = EchoCommand

@@ -1,8 +1,8 @@
 public import Primitives
 
-/// What a cell made of a command. The events stay staged in the cell until they are logged.
+/// The type-erased result of a decision. The events stay staged in the cell until they are logged.
 @usableFromInline struct CellDecision {
-    /// The events in wire form with their count in front; empty when nothing is to be logged for this entity.
+    /// The encoded events, preceded by their count. Empty if there is nothing to log for this entity.
     @usableFromInline var events: [UInt8]
     @usableFromInline var reply: any EntityMessage
     @usableFromInline var outgoing: [Outgoing]
@@ -22,21 +22,21 @@ public import Primitives
         self.notices = notices
     }
 
-    /// About how many bytes its logged messages, its notices and what it puts aside take.
+    /// The approximate size of its logged messages, published events and archived entries.
     var loggedBytes: Int {
-        let aside = archived.reduce(notices.count * 256) { $0 + $1.content.count + 64 }
-        return outgoing.reduce(aside) { $1.delivery == .logged ? $0 + $1.payload.count + 64 : $0 }
+        let otherBytes = archived.reduce(notices.count * 256) { $0 + $1.content.count + 64 }
+        return outgoing.reduce(otherBytes) { $1.delivery == .logged ? $0 + $1.payload.count + 64 : $0 }
     }
 
-    /// True when nothing is to be logged, sent or told.
+    /// True if there is nothing to log, send or publish.
     var isReplyOnly: Bool { events.isEmpty && outgoing.isEmpty && notices.isEmpty && archived.isEmpty }
 }
 
-/// The functions of one kind of entity, each made for its types.
+/// The functions of one kind of entity, specialized for its types.
 ///
-/// A protocol over a generic class would look up the metadata of every generic type at every call (a fifth of the
-/// answering side's time, decision 0003). These closures are made where the kind is known, so that the compiler
-/// writes them out for it; ``EntityStorage`` reaches them only through the table entry that made it.
+/// A protocol over a generic class would look up the metadata of each generic type at every call, which costs a fifth
+/// of the server's time (decision 0003). These closures are created where the kind is known, so the compiler
+/// specializes them. An ``EntityStorage`` is used only with the table entry that created it.
 @usableFromInline final class EntityFunctions: Sendable {
     @usableFromInline typealias Decide =
         @Sendable (AnyObject, CommandInput, UInt64, Bool, inout DecisionContext) throws(WireError) -> CellDecision
@@ -44,12 +44,12 @@ public import Primitives
     let method: UInt16
     /// False for a kind without a log: nothing about it can be stale.
     let isLogged: Bool
-    /// Whether idle ones are kept as bytes.
+    /// Whether idle entities are passivated.
     let rests: Bool
     let hasPacedTimers: Bool
     let batchDelay: TimeSpan
     let make: @Sendable (String) -> AnyObject
-    /// The command in these bytes; nil when they are none.
+    /// Decodes a command, or returns nil if the bytes are invalid.
     let command: @Sendable ([UInt8]) -> (any EntityCommand)?
     /// Whether a replica can read these events.
     let areReadable: @Sendable ([UInt8]) -> Bool

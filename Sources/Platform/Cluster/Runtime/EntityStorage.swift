@@ -1,9 +1,9 @@
 public import Primitives
 
-/// The state of one activated entity: what is committed, and ahead of it what is only logged.
+/// The state of one activated entity: the committed state, and the newest state with the uncommitted events.
 @usableFromInline final class EntityStorage<E: Entity> {
-    /// What decisions are made against. It is one property, lent as a whole: two that both take no room have one address, and
-    /// the runtime ends a program that lends them at once.
+    /// The state that decisions use. It is one property so that it is borrowed as a whole: two zero-sized properties
+    /// share an address, and borrowing both at once fails the runtime's exclusivity check.
     @usableFromInline struct Newest {
         /// With all events that are logged, committed or not.
         @usableFromInline var state: E
@@ -11,7 +11,8 @@ public import Primitives
 
         @inlinable init(key: String) { (state, soft) = (E(key: key), E.freshSoft()) }
 
-        /// Mutating, though it changes nothing: a plain read of a class's property copies it, with every reference in it.
+        /// Declared `mutating` although it changes nothing, because a plain read of a class's property copies it and
+        /// retains every reference in it.
         @inlinable mutating func nextDue() -> Instant? { state.nextDue(soft: soft) }
 
         @inlinable mutating func decide(_ command: E.Command, in context: inout DecisionContext) -> Decision<E> {
@@ -24,10 +25,10 @@ public import Primitives
     }
 
     @usableFromInline var newest: Newest
-    /// The committed state while there are events that are not; else nil.
+    /// The committed state while there are uncommitted events; otherwise nil.
     @usableFromInline var behind: E?
     @usableFromInline var staged: [E.Event] = []
-    /// The state with the staged events, where the decision made it.
+    /// The state with the staged events applied, if the decision computed it.
     @usableFromInline var stagedState: E?
     /// Whether ``newest`` has the staged events already.
     @usableFromInline var isStagedApplied = false
@@ -38,12 +39,12 @@ public import Primitives
 
     @inlinable init(key: String) { newest = Newest(key: key) }
 
-    /// What is committed.
+    /// The committed state.
     @inlinable var state: E { behind ?? newest.state }
 
     @inlinable var hasHistory: Bool { isBorn || !uncommitted.isEmpty }
 
-    /// Something is decided or logged that is not committed yet.
+    /// Whether there are staged or logged events that are not yet committed.
     @inlinable var isUnderWay: Bool { !uncommitted.isEmpty || !staged.isEmpty }
 
     @inlinable var nextDue: Instant? { newest.nextDue() }
@@ -156,7 +157,7 @@ public import Primitives
         isBorn = true
     }
 
-    /// - Precondition: all that was logged here is committed or taken back.
+    /// - Precondition: all events logged here have been committed or rolled back.
     @inlinable func replay(_ bytes: [UInt8], at time: Instant) throws(WireError) {
         defer { isBorn = !newest.state.isGone }
         var reader = ByteReader(bytes)

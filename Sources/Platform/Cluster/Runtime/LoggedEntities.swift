@@ -1,26 +1,26 @@
 package import Primitives
 
-/// What the records and snapshots of a shard say of its entities, for tools that read the log of a stopped node.
+/// Extracts entity data from a shard's records and snapshots, for tools that read the log of a stopped node.
 package enum LoggedEntities {
-    /// Events of one entity, as its own kind writes them: a counted list.
+    /// The events of one entity, as a counted list in its kind's encoding.
     package struct Change: Sendable {
         package let entity: EntityID
         package let time: Instant
         package let events: [UInt8]
     }
 
-    /// What a record of the log changed, in its order.
+    /// Returns a record's changes, in order.
     package static func changes(inRecord bytes: [UInt8]) throws(WireError) -> [Change] {
         let record = try ShardRecord(decoding: bytes)
         return record.changes.map { Change(entity: $0.entity, time: $0.time, events: $0.events) }
     }
 
-    /// What the entities told once a record of the log was committed.
+    /// Returns the events that a record publishes when it is committed.
     package static func notices(inRecord bytes: [UInt8]) throws(WireError) -> [Notice] {
         try ShardRecord(decoding: bytes).notices
     }
 
-    /// Returns the notices that belong in the event feed, given all the records of a shard in order.
+    /// Returns the published events that belong in the event feed, given all the records of a shard in order.
     package static func feedNotices(inLog records: [[UInt8]]) throws -> [Notice] {
         let recent = try records.map { try ShardRecord(decoding: $0) }.drop { record in
             if case .format(let format) = record.cause { format < .v24 } else { true }
@@ -28,7 +28,7 @@ package enum LoggedEntities {
         return recent.flatMap(\.notices).filter { $0.audience == .topic }
     }
 
-    /// The state of each entity, as its own kind writes it.
+    /// Returns the state of each entity, in its kind's encoding.
     package static func states(inSnapshot bytes: [UInt8]) throws(WireError) -> [(entity: EntityID, state: [UInt8])] {
         var reader = ByteReader(bytes)
         _ = try ShardState(fromSnapshot: &reader, index: 0)

@@ -1,11 +1,11 @@
 public import Primitives
 
-/// Which entity kinds exist, by the numeric ids that travel. Its hash is compared in the handshake; no string from a
-/// peer ever chooses code.
+/// The registered entity kinds, by their numeric ids on the wire. The handshake compares its hash. No string from a
+/// peer ever selects code.
 public struct MethodTable: Sendable {
     private var entries: [EntityKind: EntityFunctions] = [:]
 
-    /// - Parameter registry: what keeps the registry of the cluster; a simulation looks at it more closely.
+    /// - Parameter registry: the entity type of the cluster's registry. The simulator passes one with extra checks.
     public init<Registry: Entity>(registry: Registry.Type = ClusterState.self) {
         register(EchoState.self)
         register(registry)
@@ -32,7 +32,7 @@ public struct MethodTable: Sendable {
         return hash
     }
 
-    /// What a command is called, for logs: the name of its case, or its method's number when it cannot be read.
+    /// Returns a command's name for the log: its case name, or its method number if it cannot be decoded.
     func name(of input: CommandInput, to entity: EntityID) -> String {
         switch input {
         case .typed(let command): return Self.name(of: command)

@@ -1,7 +1,7 @@
 public import Primitives
 
-/// A logged value with a version, for what looks at the log itself: benchmarks, and clients of the simulator whose
-/// histories are checked. No node of a contact centre knows this kind.
+/// A logged value with a version, for testing the log itself. Benchmarks use it, and so do simulated clients whose
+/// histories are checked. Contact centre nodes do not register this kind.
 public struct RegisterState: Entity, Equatable {
     public typealias Command = RegisterCommand
     public typealias Event = RegisterEvent
@@ -57,10 +57,10 @@ public struct RegisterState: Entity, Equatable {
     }
 }
 
-/// What a register is asked.
+/// A command for a register.
 public enum RegisterCommand: EntityCommand, Equatable {
     case write([UInt8])
-    /// Writes, and puts the value aside.
+    /// Writes the value and archives it.
     case keep([UInt8])
     /// Writes if the version is still this one.
     case writeIf(version: UInt64, [UInt8])
@@ -107,11 +107,11 @@ public struct RegisterEvent: WireValue {
     public init(from reader: inout ByteReader) throws(WireError) { value = try reader.readBytes() }
 }
 
-/// What a register answers, always with its version.
+/// A register's reply, which always has its version.
 public enum RegisterReply: EntityMessage, Equatable {
     case value([UInt8], version: UInt64)
     case written(version: UInt64)
-    /// Another version is there; nothing changed.
+    /// The version differs; nothing changed.
     case mismatch(UInt64)
 
     public func encode(into writer: inout ByteWriter) {

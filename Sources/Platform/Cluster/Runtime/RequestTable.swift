@@ -1,7 +1,7 @@
 internal import Primitives
 
-/// The answers to keyed requests, kept for 24 h of shard time, at most ``limit`` of them and ``byteLimit`` bytes in all
-/// (the oldest go first).
+/// The cached replies to requests with an idempotency key. They are retained for 24 h of shard time, up to ``limit``
+/// replies and ``byteLimit`` bytes. The oldest are dropped first.
 struct RequestTable {
     struct Kept {
         let body: UInt64
@@ -17,15 +17,15 @@ struct RequestTable {
     private var kept: [String: Kept] = [:]
     private var order: ArraySlice<(scope: String, size: Int, time: Instant)> = []
     private var bytes = 0
-    /// Of what is kept: the same for the same answers, in whatever order.
+    /// An order-independent hash of the cached replies.
     private(set) var hash: UInt64 = 0
 
     subscript(scope: String) -> Kept? { kept[scope] }
 
-    /// What stands for an entity here.
+    /// Returns the hash that identifies an entity in this table.
     static func owner(_ entity: EntityID) -> UInt64 { StableHash.of(entity.description) }
 
-    /// Lets go of all that these entities have answered. Whoever asks again is answered by the entity itself.
+    /// Drops all cached replies of these entities. A repeated request then reaches the entity again.
     mutating func forget(_ owners: [UInt64]) {
         guard !owners.isEmpty else { return }
         let scopes = Set(kept.filter { owners.contains($0.value.owner) }.keys)
@@ -50,7 +50,7 @@ struct RequestTable {
         }
     }
 
-    /// The answer itself stands in the log, as every replica has it.
+    /// The reply itself is not hashed: it comes from the log, which is the same on every replica.
     private static func part(_ scope: String, _ kept: Kept) -> UInt64 {
         let time = UInt64(bitPattern: kept.time.microseconds)
         return StableHash.combine(StableHash.combine(StableHash.of(scope), kept.body), time)
@@ -63,7 +63,7 @@ extension RequestTable: WireValue {
     func encode(into writer: inout ByteWriter) {
         writer.writeCount(order.count)
         for entry in order {
-            // An older entry of a scope that was kept again says only when the newer one may go.
+            // If a scope was cached again, its older entry has no reply and only its time is written.
             let known = kept[entry.scope].flatMap { $0.time == entry.time ? $0 : nil }
             writer.write(entry.scope)
             writer.write(entry.time)

@@ -1,9 +1,10 @@
 internal import Primitives
 
-/// An entity in memory: ready to decide, or at rest as the bytes of its state, which take a fraction of the room.
+/// An entity in memory. It is either active and ready to decide, or passivated: held as its encoded state, which takes
+/// far less memory.
 enum Resident {
     case awake(EntityCell)
-    /// Nothing of it is under way, and it has no soft state.
+    /// Passivated. The entity has no uncommitted events and no soft state.
     case resting(EntityFunctions, [UInt8])
 
     var kind: EntityFunctions {
@@ -21,7 +22,7 @@ enum Resident {
         }
     }
 
-    /// The committed state in its binary form.
+    /// The encoding of the committed state.
     var encoded: [UInt8] {
         switch self {
         case .awake(let cell): cell.encoded
@@ -29,7 +30,7 @@ enum Resident {
         }
     }
 
-    /// Ready to decide. Of one at rest a new cell, which counts only when it is put in its place.
+    /// Returns a cell that can decide. For a passivated entity it is a temporary copy, until the caller stores it.
     func awakened(_ key: String) -> EntityCell {
         switch self {
         case .awake(let cell): return cell
@@ -44,10 +45,10 @@ enum Resident {
 }
 
 extension ShardCore {
-    /// What was not used for one to two of these goes to rest.
+    /// An entity is passivated after one to two periods of this many ticks without use.
     static let ticksBeforeRest = 20
 
-    /// The entity, ready to decide; a new one where nothing is known of it. Nil where there is no such kind.
+    /// Returns the entity's active cell, and creates one for an unknown entity. Returns nil for an unknown kind.
     func cell(_ id: EntityID) -> EntityCell? {
         let cell: EntityCell
         switch cells[id] {
@@ -65,24 +66,24 @@ extension ShardCore {
         return cell
     }
 
-    /// An entity that may have been at rest is this cell from now on.
+    /// Makes this cell the active form of an entity that may have been passivated.
     func wake(_ id: EntityID, as cell: EntityCell) {
         if case .resting(_, let bytes)? = cells[id], isChecked { stateHash.wakes(id, bytes) }
         cells[id] = .awake(cell)
         if cell.kind.rests { warm.insert(id) }
     }
 
-    /// What is committed of an entity; it stays at rest where it is.
+    /// Returns an entity's committed state, without activating it.
     func committed(_ id: EntityID) -> (any Entity)? {
         cells[id].flatMap { $0.isCommitted ? $0.awakened(id.key).committed : nil }
     }
 
-    /// The entity, if it is awake: what has something under way always is.
+    /// Returns the entity's cell if it is active. An entity with uncommitted events always is.
     func awake(_ id: EntityID) -> EntityCell? {
         if case .awake(let cell) = cells[id] { cell } else { nil }
     }
 
-    /// From time to time: what stalls is sent again, and what is idle goes to rest.
+    /// Periodic work: retransmits stalled streams, expires old data, and passivates idle entities.
     func tick(at clock: Instant) {
         acknowledge()
         resendStalled(at: clock)
@@ -90,15 +91,16 @@ extension ShardCore {
         giveUpOldOrphans()
         expireFeed(at: clock)
         tickHistory(at: clock)
-        // Shards take turns: all at once would hold up their loop, and every offer on it.
-        if (ticks + Int(settings.id.number)) % Self.ticksBeforeRest == 0 { putIdleToRest() }
+        // Shards take turns, because all at once would block their loop and delay every offer on it.
+        if (ticks + Int(settings.id.number)) % Self.ticksBeforeRest == 0 { passivateIdleEntities() }
         guard ticks % Self.ticksBeforeRest == 0 else { return }
-        // What has arrived, or is too old, is let go with the next record; where none comes, it gets one of its own.
+        // The next record drops acknowledged messages and expired archive parts. If none is pending, append an empty
+        // one.
         let isDue = !overlay.trims.isEmpty || state.archive.isDue(at: now(clock), settings.retention)
         if isLeading, pending.isEmpty, isDue { append(ShardRecord(time: now(clock)), releases: []) }
     }
 
-    private func putIdleToRest() {
+    private func passivateIdleEntities() {
         refreshIndexes()
         for id in cooling where !warm.contains(id) {
             guard let cell = awake(id) else { continue }
@@ -116,6 +118,6 @@ extension ShardCore {
 }
 
 extension [UInt8] {
-    /// The same without spare room.
+    /// A copy without spare capacity.
     var trimmed: [UInt8] { capacity > count + 16 ? withUnsafeBufferPointer { [UInt8]($0) } : self }
 }

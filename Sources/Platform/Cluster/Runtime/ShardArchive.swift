@@ -1,24 +1,24 @@
 internal import NodeLog
 public import Primitives
 
-/// What the entities of a shard have put aside: the newest here, the rest in files.
+/// The entries that a shard's entities have archived. The newest are here, and the rest are in files.
 ///
-/// It is cut into parts where so much has come together, or a day has passed, which is at the same entry of the log on every replica.
+/// A part is completed when it reaches a size or is a day old. That happens at the same log entry on every replica.
 struct ShardArchive: WireValue, Equatable {
-    /// Only what has ended is ever let go, so a part of a quiet shard has to end, too.
+    /// Only completed parts can expire, so a quiet shard must complete its parts too.
     private static let longestPart = TimeSpan.seconds(86_400)
 
-    /// Parts that have ended and are kept; files hold them, or will before the log is cut.
+    /// The completed parts that are retained. They are in files, or will be before the log is truncated.
     private(set) var parts: Range<UInt64> = 0..<0
-    /// When each of them ended.
+    /// When each of those parts was completed.
     private var endings: ArraySlice<Instant> = []
-    /// Entries that there ever were.
+    /// The number of entries ever archived.
     private var count: UInt64 = 0
     private var entries: [ArchivedEntry] = []
-    /// A hash of each one's owner: these lie side by side in memory, and the owners anywhere.
+    /// A hash of each entry's owner. The hashes are contiguous in memory, so they are faster to scan than the strings.
     private var owners: [UInt64] = []
     private var bytes = 0
-    /// When the first of them came.
+    /// When the first entry of the open part was added.
     private var begun: Instant?
 
     init() {}
@@ -36,7 +36,7 @@ struct ShardArchive: WireValue, Equatable {
         bytes += entry.size
     }
 
-    /// Lets go of the parts that are old enough, or too many.
+    /// Drops the parts that exceed the retention limits.
     mutating func letGo(at now: Instant, _ retention: ArchiveRetention) {
         while let oldest = endings.first, endings.count > retention.parts || now - oldest > retention.age {
             endings.removeFirst()
@@ -44,14 +44,14 @@ struct ShardArchive: WireValue, Equatable {
         }
     }
 
-    /// Whether time alone would end a part or let one go, with the next record.
+    /// Whether the next record would complete or drop a part because of its age alone.
     func isDue(at now: Instant, _ retention: ArchiveRetention) -> Bool {
         isOld(at: now) || endings.first.map { now - $0 > retention.age } ?? false
     }
 
     private func isOld(at now: Instant) -> Bool { begun.map { now - $0 >= Self.longestPart } ?? false }
 
-    /// Ends a part that is full or old.
+    /// Completes and returns the open part if it is full or old.
     mutating func endPart(of limit: Int, at now: Instant) -> ArchivePart? {
         guard bytes >= limit || isOld(at: now) else { return nil }
         let part = ArchivePart(number: parts.upperBound, entries: entries)
@@ -61,7 +61,7 @@ struct ShardArchive: WireValue, Equatable {
         return part
     }
 
-    /// What an entity has here before a place, in no order.
+    /// Returns an entity's entries in the open part that precede a position, in any order.
     func entries(of entity: EntityID, before place: ArchivePlace) -> [ArchivedEntry] {
         let hash = StableHash.of(Self.owner(entity))
         return owners.indices.filter { owners[$0] == hash }.map { entries[$0] }.of(entity, before: place)
@@ -78,7 +78,7 @@ struct ShardArchive: WireValue, Equatable {
 
     init(from reader: inout ByteReader) throws(WireError) {
         parts = try Range(from: &reader)
-        // A range of foreign bytes may be of any length.
+        // The range comes from untrusted bytes and can have any length, so do not reserve capacity for it.
         for _ in parts { endings.append(try reader.readInstant()) }
         count = try reader.readVariable()
         begun = try reader.readOptional()
@@ -88,17 +88,18 @@ struct ShardArchive: WireValue, Equatable {
     }
 }
 
-/// How long what entities put aside is kept; the same on all nodes, or some would look for what others have let go.
+/// How long archived entries are retained. It must be the same on all nodes, or some would try to fetch parts that
+/// others have deleted.
 public struct ArchiveRetention: Sendable, Equatable {
-    /// Since its part ended.
+    /// The maximum age, counted from the completion of the part.
     public var age: TimeSpan
-    /// Parts of a shard.
+    /// The maximum number of parts in a shard.
     public var parts: Int
 
     public init(age: TimeSpan = .seconds(36_500 * 86_400), parts: Int = .max) { (self.age, self.parts) = (age, parts) }
 }
 
-/// A part of a shard's archive that has ended.
+/// A completed part of a shard's archive.
 struct ArchivePart: Equatable {
     let number: UInt64
     let entries: [ArchivedEntry]

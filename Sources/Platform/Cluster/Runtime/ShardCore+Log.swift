@@ -1,19 +1,19 @@
 internal import Primitives
 
-/// The log of a shard, from both sides: what a leader appends and releases, and what every replica takes in.
+/// A shard's use of its log: the leader appends records and releases their outputs, and every replica applies them.
 extension ShardCore {
-    // MARK: the leader
+    // MARK: The leader
 
-    /// Puts what was decided into the log, with other decisions where nobody waits for it.
+    /// Adds a decision to the open record. Decisions that no caller waits for are batched.
     /// - Parameters:
-    ///   - releases: what leaves the shard once that is committed.
-    ///   - patience: so long it may wait for others.
+    ///   - releases: the outputs to send once the record is committed.
+    ///   - timeout: how long the decision may wait for others to share its record.
     func append(_ decided: ShardRecord, releases: [Release], within timeout: TimeSpan = batchDelay) {
         precondition(isLeading, "shard \(settings.id) appends without leading")
         let size = decided.size
-        // What an entity forgets is gone from the records before, not from its own.
-        let stands = decided.cause != .work || !decided.forgotten.isEmpty
-        if let draft, stands || draft.size + size > Self.sharedBytes { seal() }
+        // Start a new record for an erasure: it drops the cached replies of earlier records, but not those of its own.
+        let needsNewRecord = decided.cause != .work || !decided.forgotten.isEmpty
+        if let draft, needsNewRecord || draft.size + size > Self.sharedBytes { seal() }
         var draft = draft ?? begin(decided)
         draft.size += size
         draft.due = min(draft.due, decided.time + timeout)
@@ -25,7 +25,7 @@ extension ShardCore {
         pending[place].releases.join(releases)
         self.draft = draft
         if decided.cause != .work { return seal() }
-        // Messages and answers leave with the commit.
+        // Messages and replies are waiting for the commit.
         if !releases.isEmpty || !decided.outgoing.isEmpty || decided.notices.contains(where: \.isAwaited) { hurry() }
     }
 
@@ -43,15 +43,15 @@ extension ShardCore {
         return Draft(due: .distantFuture)
     }
 
-    /// Somebody waits for the open record: it goes to the log behind what waits for this loop already, since more of that may
-    /// be for this shard.
+    /// Requests that the open record be sealed, because a caller waits for it. The work already queued on this loop
+    /// runs first, since it may add more decisions to the record.
     func hurry() {
         guard draft?.isAwaited == false else { return }
         draft?.isAwaited = true
         effects.append(.seal)
     }
 
-    /// Hands the decisions of the open record over to the log.
+    /// Passes the open record to the log.
     func seal() {
         guard let size = draft?.size, let term else { return }
         draft = nil
@@ -72,7 +72,7 @@ extension ShardCore {
         commitFirst(index: index, at: record.time)
     }
 
-    /// The oldest record of this leadership is committed.
+    /// Handles the commit of this leader's oldest pending record.
     private func commitFirst(index: UInt64, at clock: Instant) {
         let first = pending.removeFirst()
         for change in first.record.changes {
@@ -85,10 +85,10 @@ extension ShardCore {
         for item in first.releases { perform(item) }
     }
 
-    /// Releases something when the last record that exists now is committed.
+    /// Sends an output once the newest record that exists now is committed.
     func release(_ item: Release) { release(item, after: pending.last?.record.number) }
 
-    /// Releases something when that record is committed.
+    /// Sends an output once the record with this number is committed.
     func release(_ item: Release, after number: UInt64?) {
         guard let number, let first = pending.first, number >= first.record.number else { return perform(item) }
         let place = pending.startIndex + Int(number - first.record.number)
@@ -96,8 +96,8 @@ extension ShardCore {
         if place == pending.endIndex - 1 { hurry() }
     }
 
-    /// Releases something that no record carries: also the leadership must be confirmed after this moment, or a
-    /// deposed leader would speak from the past (thesis, 6.4).
+    /// Sends an output that has no record of its own. It also waits for the leadership to be confirmed after this
+    /// moment, because a deposed leader would otherwise reply from stale state (thesis, 6.4).
     func answer(_ item: Release) {
         if settings.planted == .refuseBeforeCommit { return perform(item) }
         unconfirmed.append(Unconfirmed(release: item, after: pending.last?.record.number))
@@ -112,7 +112,7 @@ extension ShardCore {
         if log.confirm(round, term) { confirmed(round) }
     }
 
-    /// The leadership stood after this round was asked for.
+    /// Handles the confirmation that this replica still led after this round was requested.
     func confirmed(_ round: UInt64) {
         guard round == self.round, isLeading else { return }
         let items = confirming
@@ -127,7 +127,7 @@ extension ShardCore {
         case .reply(let slot, let result): effects.append(.reply(slot, result))
         case .soft(let message): effects.append(.soft(message))
         case .mark(let source, let predecessor):
-            // Its own epoch is in no table; without it a shard would not hear how far it has taken its own messages.
+            // The table lacks this shard's own epoch, which is needed to acknowledge messages that it sends to itself.
             let senderEpoch = source == settings.id ? epoch : state.streams.epochs[source] ?? 0
             let mark = MarkPayload(
                 shard: settings.id, epoch: epoch, senderEpoch: senderEpoch, mark: state.streams.marks[source] ?? 0,
@@ -136,9 +136,9 @@ extension ShardCore {
         }
     }
 
-    // MARK: every replica
+    // MARK: Every replica
 
-    /// Something the log tells.
+    /// Handles an event from the log.
     func take(_ event: ShardLogEvent, at clock: Instant) throws(WireError) {
         switch event {
         case .restored(let index, let bytes):
@@ -173,7 +173,7 @@ extension ShardCore {
         resolveOrphans(entry, number)
     }
 
-    /// An entity of which nothing is left takes no room, here or in a snapshot.
+    /// Removes an entity whose state is empty again, so that it takes no space in memory or in snapshots.
     private func dropIfGone(_ entity: EntityID) {
         guard let cell = awake(entity), !cell.isCommitted else { return }
         if isChecked { stateHash.forget(entity) }
@@ -195,7 +195,7 @@ extension ShardCore {
         }
     }
 
-    /// The shards to which there may be something to send once a record is committed, in order.
+    /// Returns the shards that may have messages to receive once a record is committed, in order.
     private func targets(of record: ShardRecord) -> [ShardID] {
         var targets: [ShardID] = []
         if case .peer(let shard, _) = record.cause { targets = [shard] }
@@ -212,7 +212,7 @@ extension ShardCore {
             if orphan.number == number {
                 for item in orphan.replies { perform(item) }
             } else if entry.term > orphan.term {
-                // A later leader's record is committed: what is not in the log before it will never be.
+                // A later leader's record is committed, so an orphan that does not precede it will never be.
                 for case .reply(let slot, _) in orphan.replies { refuse(slot, .notExecuted(.notHere)) }
             } else {
                 return
@@ -221,7 +221,7 @@ extension ShardCore {
         }
     }
 
-    // MARK: leadership
+    // MARK: Leadership
 
     private func lead(in term: UInt64, at clock: Instant) {
         if isLeading { follow() }
@@ -236,7 +236,7 @@ extension ShardCore {
         resume({ _ in true }, at: clock)
     }
 
-    /// What was appended is taken back; the log will say what became of it.
+    /// Steps down and rolls back the uncommitted records. They become orphans until the log reveals their outcome.
     private func follow() {
         guard let ended = term else { return }
         term = nil
@@ -265,13 +265,14 @@ extension ShardCore {
         giveUpOrphans(beyond: Self.orphanLimit, because: "the leader changed")
     }
 
-    /// This replica is let go: whoever waits for it has an answer.
+    /// Closes this replica, and fails all calls that wait for it.
     func close() {
         follow()
         giveUpOrphans(beyond: 0, because: "the shard has moved to another node")
     }
 
-    /// A node that is cut off hears of no next leader, and nothing else ends the calls that were made on it.
+    /// Fails old orphans. An isolated node never learns of a new leader, and nothing else would end the calls made on
+    /// it.
     func giveUpOldOrphans() {
         guard let oldest = orphans.first, ticks - oldest.since >= Self.orphanTimeoutTicks else { return }
         let young = orphans.count { ticks - $0.since < Self.orphanTimeoutTicks }

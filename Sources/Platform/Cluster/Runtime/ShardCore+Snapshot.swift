@@ -1,29 +1,30 @@
 internal import Primitives
 
-/// A state on its way into bytes, a slice at a time. What changes meanwhile is encoded before it does.
+/// A snapshot that is being encoded one slice at a time. An entity that changes meanwhile is encoded before the change.
 struct SnapshotInSlices {
-    /// The state is that after this index.
+    /// The snapshot has the state after this index.
     let index: UInt64
-    /// Of the archive, then.
+    /// The archive parts as of ``index``.
     let parts: Range<UInt64>
     let laterSeries: [Range<UInt64>]
     var writer: ByteWriter
-    /// Entities to come, ascending.
+    /// The entities still to encode, in ascending order.
     var left: ArraySlice<EntityID>
-    /// Entities that have changed since, as they were.
+    /// The earlier states of entities that have changed since ``index``.
     var early: [EntityID: [UInt8]] = [:]
     /// The pieces still to encode of large states, as of ``index``.
     var large: [EntityID: AnyIterator<[UInt8]>] = [:]
-    /// The pieces encoded so far of the first entity to come. They are kept apart, since their length precedes them.
+    /// The pieces encoded so far of the next entity. They are buffered because their total length is written first.
     var pieces: [[UInt8]] = []
 }
 
-/// The committed state of a shard as bytes: the same on every replica that has taken in the same records.
+/// Encoding and restoring a shard's committed state. The bytes are the same on every replica that has applied the same
+/// records.
 extension ShardCore {
-    /// A slice ends behind so many bytes, or so many entities: well below 5 ms.
+    /// A slice ends after this many bytes or entities, which takes well under 5 ms.
     private static let slice = (bytes: 256 << 10, entities: 1_024)
 
-    /// Begins to write down what has been committed so far.
+    /// Starts to encode the current committed state.
     func beginSnapshot(through index: UInt64) {
         slices = sliced(through: index)
         effects.append(.goOn)
@@ -38,10 +39,10 @@ extension ShardCore {
             index: index, parts: state.archive.parts, laterSeries: state.laterSeries, writer: writer, left: known[...])
     }
 
-    /// Writes the next slice; behind the last one the log gets it all.
+    /// Encodes the next slice. After the last one, passes the snapshot to the log.
     func goOn() {
         guard var slices else { return }
-        // What is being written has one owner, or each slice would copy it.
+        // Keep the buffer uniquely referenced, or each slice would copy it.
         self.slices = nil
         write(into: &slices, bytes: Self.slice.bytes, entities: Self.slice.entities)
         if slices.left.isEmpty {
@@ -74,7 +75,7 @@ extension ShardCore {
         for piece in exchange(&slices.pieces, with: []) { slices.writer.write(raw: piece) }
     }
 
-    /// A hash over the committed state, to compare replicas by.
+    /// A hash of the committed state, for comparing replicas.
     var digest: ShardDigest {
         var slices = sliced(through: state.index)
         while !slices.left.isEmpty { write(into: &slices, bytes: .max, entities: .max) }
@@ -83,7 +84,7 @@ extension ShardCore {
             hasCorrectIndexes: hasCorrectIndexes())
     }
 
-    /// A committed event is about to change an entity.
+    /// Call before a committed event changes an entity.
     func willChange(_ entity: EntityID) {
         if isChecked { stateHash.touch(entity) }
         markIndexStale(entity)
@@ -97,7 +98,7 @@ extension ShardCore {
         }
     }
 
-    /// Takes a committed state in place of what was here.
+    /// Replaces the shard's state with a snapshot.
     func restore(_ bytes: [UInt8], index: UInt64) throws(WireError) {
         precondition(!isLeading, "a leader takes no snapshot")
         var reader = ByteReader(bytes)
@@ -126,7 +127,7 @@ extension ShardCore {
         state = restored
         overlay = ShardOverlay(over: restored)
         effects.append(.restored(index: index))
-        // What the state says of them is not told one by one.
+        // A snapshot does not show which of the orphans were committed.
         for orphan in orphans {
             for case .reply(let slot, _) in orphan.replies { refuse(slot, .outcomeUnknown("the leader changed")) }
         }

@@ -1,12 +1,14 @@
 internal import Primitives
 
-/// The streams between this shard and the others: receive, acknowledge, send again, and learn of recoveries.
+/// The message streams between this shard and the others: receiving, acknowledging, retransmitting, and detecting
+/// recoveries.
 extension ShardCore {
-    /// Messages of another shard (or of this one), in order; what is known already is passed over.
+    /// Receives messages from a shard, which may be this one, in order. Duplicates are skipped.
     func receive(_ payload: StreamPayload, at clock: Instant) {
         guard isLeading else { return }
         learn(payload.source, epoch: payload.sourceEpoch, succeeding: 0, at: clock)
-        // Also a sender that knows no epoch yet is told it first: its frame may be older than a recovery of this shard.
+        // A sender that knows no epoch must also learn it first, because its frame may predate a recovery of this
+        // shard.
         guard knows(payload.source, as: payload.sourceEpoch), payload.targetEpoch == epoch else {
             return correct(payload.source, whoKnows: payload.targetEpoch)
         }
@@ -26,11 +28,11 @@ extension ShardCore {
         if count >= Self.unmarkedLimit { release(.mark(payload.source)) }
     }
 
-    /// Tells other shards what of theirs has been taken in since the last time: they can forget it.
+    /// Acknowledges the messages received since the last acknowledgement, so that their senders can drop them.
     func acknowledge() {
         guard !unmarked.isEmpty else { return }
         for source in unmarked.keys.sorted() {
-            // Nobody waits for it: an open record keeps its time (``Entity/batchDelay``).
+            // No caller waits for an acknowledgement, so it does not seal an open record early (``Entity/batchDelay``).
             if draft == nil {
                 release(.mark(source))
             } else {
@@ -40,7 +42,7 @@ extension ShardCore {
         unmarked.removeAll(keepingCapacity: true)
     }
 
-    /// How far another shard has taken this one's messages, and its epoch.
+    /// Handles another shard's acknowledgement, which also carries its epoch.
     func acknowledged(_ payload: MarkPayload, at clock: Instant) {
         guard isLeading else { return }
         learn(payload.shard, epoch: payload.epoch, succeeding: payload.predecessor, at: clock)
@@ -55,7 +57,7 @@ extension ShardCore {
         if mayBeLost || isNew { flush(payload.shard, at: clock) }
     }
 
-    /// A link to these shards' node is up: what may be lost is sent again, and the epochs are compared.
+    /// Retransmits unacknowledged messages to these shards and compares epochs, after their link or leader has changed.
     func resume(_ shards: (ShardID) -> Bool, at clock: Instant) {
         guard isLeading else { return }
         for shard in state.streams.known(shards) {
@@ -63,7 +65,7 @@ extension ShardCore {
             state.streams.doubt(shard)
             flush(shard, at: clock)
         }
-        // Every shard hears the epoch unasked: this one may have forgotten with whom it had to do.
+        // Send the epoch to every shard, because this one may have lost the record of which shards it has talked to.
         for number in 0..<settings.map.shardCount where shards(ShardID(number)) && number != settings.id.number {
             release(.mark(ShardID(number)))
         }
@@ -73,16 +75,16 @@ extension ShardCore {
         theirs == (shard == settings.id ? epoch : overlay.epochs[shard])
     }
 
-    /// Answers a word whose two epochs are not those known here.
-    /// - Parameter known: this shard's epoch, as the other one knows it; 0 for none.
+    /// Responds to a frame whose epochs do not match those known here.
+    /// - Parameter known: this shard's epoch as the other shard knows it; 0 if it knows none.
     private func correct(_ shard: ShardID, whoKnows known: UInt64) {
         guard known != epoch, known != 0 else { return release(.mark(shard)) }
-        // It drops all messages until it has this answer, and then sends its mark.
+        // The other shard drops all messages until it has this response, and then sends its mark.
         state.streams.doubt(shard)
         release(.mark(shard, predecessor: known))
     }
 
-    /// Sends again what was not acknowledged or answered in time.
+    /// Retransmits the messages and epoch queries that got no response in time.
     func resendStalled(at clock: Instant) {
         guard isLeading else { return }
         for shard in state.streams.stalled(at: clock) {
@@ -102,16 +104,17 @@ extension ShardCore {
         }
     }
 
-    /// Another shard's recovery epoch: when one was known before, what that shard held is gone, and every entity here
-    /// that had to do with it reconciles in the same record (docs/models/recovery.md).
+    /// Records another shard's recovery epoch. If a different one was known before, that shard has lost its state, and
+    /// every entity here that depended on it reconciles in the same record (docs/models/recovery.md).
     ///
-    /// A log replaces only the one that it names. A lost log has never heard of a later one, so none of its words brings it
-    /// back, however late they come and whatever the clocks showed (docs/decisions/0035-epochs-of-streams.md).
+    /// A new epoch replaces only the one that it names as its predecessor. A lost log never knew a later epoch, so its
+    /// frames cannot bring it back, however late they arrive and whatever the clocks show
+    /// (docs/decisions/0035-epochs-of-streams.md).
     private func learn(_ shard: ShardID, epoch newEpoch: UInt64, succeeding predecessor: UInt64, at clock: Instant) {
         let known = overlay.epochs[shard]
         guard newEpoch != known, newEpoch != 0, shard != settings.id else { return }
         let isRecovery = known != nil
-        // Of two logs that have spoken, the one that answers first may be lost already.
+        // If frames from two unknown epochs have arrived, the one that responds first may already be lost.
         let isAlone = overlay.disputes[shard].map { $0.epoch == newEpoch } ?? true
         guard !isRecovery || known == predecessor else {
             let due = clock + ShardStreams.resendAfter
@@ -144,7 +147,7 @@ extension ShardCore {
         if isRecovery { for (id, resident) in cells { if case .awake(let cell) = resident { arm(id, cell) } } }
     }
 
-    /// - Parameter place: where the message stands in its stream; the mark moves there.
+    /// - Parameter place: the message's position in its stream, which becomes the new mark.
     private func take(_ message: StreamMessage, _ place: ShardRecord.StreamPlace?, at clock: Instant) {
         if settings.planted == .noFIFO, place != nil, message.target.kind == .agent {
             if let held = heldBack {

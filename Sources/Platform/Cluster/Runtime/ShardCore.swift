@@ -1,27 +1,29 @@
 internal import NodeLog
 internal import Primitives
 
-/// One replica of one shard: its entities, its log position, its streams. Pure but for the log port; confined to the
-/// shard's loop.
+/// One replica of one shard: its entities, log position and streams. It is pure except for the log port, and confined
+/// to the shard's loop.
 ///
-/// On the leader decode → decide → append runs synchronously in arrival order, against an overlay of what is appended
-/// and not committed. Whatever leaves the shard (replies, refusals and reads too, messages, notices, acknowledgements)
-/// waits until the last record that existed when it was decided is committed; what no record carries waits also until
-/// the leadership is confirmed. A follower applies what is committed, so that it can lead at once.
+/// The leader decodes, decides and appends each command synchronously, in order of arrival, against an overlay of the
+/// uncommitted records. Every output (replies, including refusals and reads, messages, published events and
+/// acknowledgements) waits for the commit of the newest record that existed when it was decided. An output without a
+/// record of its own also waits until the leadership is confirmed.
+///
+/// A follower applies the committed records, so that it can take over at once.
 final class ShardCore {
     struct Settings {
         let id: ShardID
         let map: ShardMap
         let table: MethodTable
-        /// The recovery epoch of a log that begins here; one that no log of this shard has had.
+        /// The recovery epoch to use if a new log starts here. No earlier log of this shard may have used it.
         var newEpoch: UInt64 = 1
         let planted: PlantedBug?
         /// Entries that may wait for their commit before requests are refused as overloaded.
         var pendingLimit = 10_000
-        /// Bytes that what a request logs may have; an entry has room for three times as much, for what entities log by
-        /// themselves.
+        /// The maximum bytes that a request may log. A log entry can hold three times as much, for records that
+        /// entities produce by themselves.
         var requestBytes = 768 << 10
-        /// Bytes after which a part of the archive ends; the same on every replica.
+        /// The size at which a part of the archive is complete. It must be the same on every replica.
         var archivePartBytes = 256 << 10
         var retention = ArchiveRetention()
         var feedPartBytes = 256 << 10
@@ -31,21 +33,21 @@ final class ShardCore {
         /// Entries between two comparisons of the replicas' states.
         var checkEvery: UInt64 = 4_096
         var sealer: any Sealer = NoSealer()
-        /// Counts calls that are not simply carried out.
+        /// Counts the calls that are not simply executed.
         var counts = CallCounts()
     }
 
-    /// The log as a leader uses it.
+    /// The log operations that the core uses.
     struct Log {
-        /// The index, when the record is committed at once.
+        /// Returns the index if the record is committed at once.
         let append: ([UInt8], _ term: UInt64, _ isAwaited: Bool) -> UInt64?
-        /// True when this replica is known to lead at once.
+        /// Returns true if this replica's leadership is certain at once.
         let confirm: (_ round: UInt64, _ term: UInt64) -> Bool
-        /// Takes the committed state that was asked for.
+        /// Receives the committed state that the log requested.
         let snapshot: (CommittedState, _ index: UInt64) -> Void
     }
 
-    /// Something decided that waits for a commit.
+    /// An output that waits for a commit.
     enum Release {
         case reply(ReplySlot, Result<CallAnswer, CallError>)
         case soft(Outgoing)
@@ -57,22 +59,23 @@ final class ShardCore {
         var releases: [Release] = []
     }
 
-    /// Decisions that are not in the log yet; their record is the last of ``pending``.
+    /// The open record, which collects decisions and has not been passed to the log. It is the last element of
+    /// ``pending``.
     struct Draft {
-        /// Somebody waits for it.
+        /// Whether a caller waits for the record.
         var isAwaited = false
-        /// When it goes to the log though nobody waits.
+        /// When to seal the record even if no caller waits.
         var due: Instant
         var size = 0
     }
 
-    /// Something that waits for the confirmation of the leadership, and for a record.
+    /// An output that waits for the confirmation of the leadership, and then for the commit of a record.
     struct Unconfirmed {
         let release: Release
         let after: UInt64?
     }
 
-    /// A record of a leadership that is over: the log will say what became of it.
+    /// An uncommitted record from a term in which this replica led. The log will reveal its outcome.
     struct Orphan {
         let number: UInt64
         let term: UInt64
@@ -81,34 +84,34 @@ final class ShardCore {
         let replies: [Release]
     }
 
-    /// How long what is of no entity waits for company (``Entity/batchDelay``).
+    /// The batch delay of records that belong to no entity (``Entity/batchDelay``).
     static let batchDelay = TimeSpan.milliseconds(20)
-    /// Bytes of decisions that share a record.
+    /// The maximum bytes of decisions that share a record.
     static let sharedBytes = 64 << 10
-    /// Messages of a shard that are taken in before it hears of it; else it does with the next tick.
+    /// The number of messages from one shard after which they are acknowledged at once, instead of at the next tick.
     static let unmarkedLimit = 1_024
 
-    /// Parts that may wait for their files before requests that put more aside are refused as overloaded.
+    /// The number of parts that may wait for the disk before requests that archive more are refused as overloaded.
     static let unwrittenLimit = 16
     /// Uncommitted records at which paced timers wait.
     static let busyRecords = 256
-    /// Orphans kept; of the oldest beyond it the outcome stays unknown.
+    /// The maximum number of orphans. Beyond it, the oldest fail with an unknown outcome.
     static let orphanLimit = 20_000
-    /// Ticks for which an orphan waits for the next leader's word: 4 s, twice what a failover takes at worst.
+    /// The ticks for which an orphan waits for the next leader's commit: 4 s, twice the longest failover.
     static let orphanTimeoutTicks = 16
 
     let settings: Settings
     let log: Log
     var random: SeededRandom
     var state = ShardState()
-    /// Parts of the archive that have ended and that no file holds yet, the oldest first.
+    /// The completed archive parts that are not yet in a file, oldest first.
     var unwritten: [ArchivePart] = []
     var waiting = WaitingRequests()
     /// Evicted entities that are being read.
     var loading: Set<EntityID> = []
     var cells: [EntityID: Resident] = [:]
     var indexes = ShardIndexes()
-    /// Entities that may go to rest: used since the last look, and used before.
+    /// The candidates for passivation: `warm` were used since the last sweep, and `cooling` in the period before.
     var warm: Set<EntityID> = []
     var cooling: Set<EntityID> = []
     var ticks = 0
@@ -128,11 +131,12 @@ final class ShardCore {
     var overlay: ShardOverlay
     var pending: ArraySlice<Pending> = []
     var draft: Draft?
-    /// Messages of each source that it has not been told to be taken in.
+    /// The number of unacknowledged messages received from each shard.
     var unmarked: [ShardID: Int] = [:]
     var nextNumber: UInt64
     var orphans: ArraySlice<Orphan> = []
-    /// The round that is under way, and what has come since it was asked for.
+    /// The round of leadership confirmation in flight. `confirming` waits for it, and `unconfirmed` arrived after it
+    /// started.
     var round: UInt64 = 0
     var confirming: [Unconfirmed] = []
     var unconfirmed: [Unconfirmed] = []
@@ -140,16 +144,16 @@ final class ShardCore {
     var stateHash = StateHash()
     /// The newest hashes of the state.
     var checks: [StateCheck] = []
-    /// The one that the next record tells of.
+    /// The hash that the next record will carry to the followers.
     var untold: StateCheck?
-    /// The last comparison found something else here than at the leader.
+    /// Whether the last comparison showed that this state differs from the leader's.
     var differs = false
 
-    /// The state that is being written down.
+    /// The snapshot that is being encoded.
     var slices: SnapshotInSlices?
     var heldBack: StreamMessage?
     var effects: [ShardEffect] = []
-    /// An emptied array with its room, so that effects need no new one each time.
+    /// An empty array that retains its capacity, so that effects need no new allocation.
     private var spareEffects: [ShardEffect] = []
 
     init(_ settings: Settings, seed: UInt64, log: Log) {
@@ -161,7 +165,7 @@ final class ShardCore {
         nextNumber = random.next() & 0xFFFF_FFFF_0000_0000
     }
 
-    /// Hands over what is to be done, in order; ``giveBack(_:)`` takes the array again.
+    /// Takes the effects to perform, in order. Return the array with ``giveBack(_:)``.
     func takeEffects() -> [ShardEffect] {
         var taken: [ShardEffect] = []
         swap(&taken, &spareEffects)
@@ -169,21 +173,21 @@ final class ShardCore {
         return taken
     }
 
-    /// Takes the room of an array from ``takeEffects()`` back.
+    /// Takes back an array from ``takeEffects()``, to reuse its capacity.
     func giveBack(_ taken: consuming [ShardEffect]) {
         taken.removeAll(keepingCapacity: taken.count <= 1_024)
         spareEffects = taken
     }
 
-    /// The recovery epoch, with what is appended and not committed.
+    /// The recovery epoch, including uncommitted records.
     var epoch: UInt64 { isLeading ? overlay.epoch : state.epoch }
     var isLeading: Bool { term != nil }
 
     func unwrittenCount(of series: ArchiveSeries) -> Int { unwritten.count { $0.series == series } }
 
-    // MARK: inputs
+    // MARK: Inputs
 
-    /// A call of this node or of another.
+    /// Handles a call from this node or another one.
     /// - Precondition: `entity` belongs to this shard.
     /// - Parameter copy: the entity as it was just loaded, if it is evicted.
     func request(
@@ -191,7 +195,7 @@ final class ShardCore {
         at clock: Instant
     ) {
         guard isLeading else { return refuse(slot, .notExecuted(.notHere)) }
-        if let key, answerAgain(key, slot) { return settings.counts.answeredAgain() }
+        if let key, replyFromCache(key, slot) { return settings.counts.answeredAgain() }
         guard pending.count < settings.pendingLimit else { return refuse(slot, .notExecuted(.overloaded)) }
         if copy == nil, isOffline(entity) { return wait(for: entity, input, key: key, slot: slot, at: clock) }
         guard let cell = copy ?? cell(entity) else { return refuse(slot, .malformed("unknown entity kind")) }
@@ -221,21 +225,22 @@ final class ShardCore {
         finish(entity, cell, decision, record, reply: reply)
     }
 
-    /// Why what a request has brought about, with an answer of so many bytes, must not go into the log.
+    /// Returns the error that prevents logging a request's decision with a cached reply of this size, if any.
     private func objection(to decision: CellDecision, of cell: EntityCell, keeping answer: Int) -> CallError? {
         let size = decision.events.count + answer + decision.loggedBytes
         guard size <= settings.requestBytes else { return .tooLarge(bytes: UInt64(size)) }
         guard decision.archived.isEmpty || unwrittenCount(of: .entities) < Self.unwrittenLimit,
             decision.notices.isEmpty || unwrittenCount(of: .feed) < Self.unwrittenFeedLimit
         else { return .notExecuted(.overloaded) }
-        // A leader applies its events as values. Bytes that nobody reads would end every replica, at every start.
+        // The leader applies its events as values, without decoding. Undecodable bytes would crash every replica at
+        // every start.
         return cell.kind.areReadable(decision.events) ? nil : .malformed("what it would log cannot be read again")
     }
 
-    /// Answers a request that was answered before, or is being answered.
-    private func answerAgain(_ key: RequestKey, _ slot: ReplySlot) -> Bool {
+    /// Replies to a repeat of a request that is completed or in progress. Returns false if the key is new.
+    private func replyFromCache(_ key: RequestKey, _ slot: ReplySlot) -> Bool {
         if let kept = state.requests[key.scope] {
-            // Committed: nothing can change it any more.
+            // The reply is committed, so it can be sent at once.
             let same = kept.body == key.body
             effects.append(.reply(slot, same ? .success(.bytes(kept.reply)) : .failure(.keyReused)))
             return true
@@ -246,20 +251,20 @@ final class ShardCore {
         return true
     }
 
-    /// A call that is not taken up; nothing about the state is said, so it need not wait.
+    /// Refuses a call. The refusal reveals nothing about the state, so it need not wait for a commit.
     func refuse(_ slot: ReplySlot, _ error: CallError) {
         settings.counts.refused(error)
         effects.append(.reply(slot, .failure(error)))
     }
 
-    /// A soft message: decided like any other, answered to nobody.
+    /// Handles a soft message. It is decided like any command, but gets no reply.
     func soft(_ entity: EntityID, method: UInt16, _ payload: [UInt8], at clock: Instant) {
         guard isLeading, settings.map.shard(of: entity) == settings.id, !isOffline(entity), let cell = cell(entity)
         else { return }
         process(entity, cell, .bytes(method: method, payload), ShardRecord(time: now(clock)))
     }
 
-    /// Timers that have come due, and streams that make no progress.
+    /// Seals the open record if it is due, and fires the due timers.
     func wake(at clock: Instant) {
         guard let term else { return }
         if let draft, draft.due <= now(clock) { seal() }
@@ -274,7 +279,7 @@ final class ShardCore {
         }
     }
 
-    // MARK: decide
+    // MARK: Deciding
 
     func process(_ entity: EntityID, _ cell: EntityCell, _ input: CommandInput, _ record: ShardRecord) {
         var context = context(at: record.time)
@@ -283,7 +288,7 @@ final class ShardCore {
             random = context.random
             finish(entity, cell, decision, record, reply: nil)
         } catch {
-            // A peer's message that does not decode changes nothing, but its mark is taken.
+            // A message that cannot be decoded changes nothing, but the stream still advances past it.
             if record.consumesMessage { append(record, releases: []) }
         }
     }
@@ -298,10 +303,10 @@ final class ShardCore {
         if !decision.events.isEmpty {
             record.changes.append(.init(entity: entity, time: record.time, events: decision.events))
         }
-        let isNews =
+        let hasChanges =
             !record.changes.isEmpty || !record.outgoing.isEmpty || !record.notices.isEmpty
             || !record.archived.isEmpty
-        if isNews || record.consumesMessage || !record.kept.isEmpty {
+        if hasChanges || record.consumesMessage || !record.kept.isEmpty {
             releases.join(confirmed)
             append(record, releases: releases, within: cell.kind.batchDelay)
         } else {
@@ -311,9 +316,9 @@ final class ShardCore {
         settle(entity, cell)
     }
 
-    /// What follows every decision: timers, and whether the entity is kept.
+    /// Runs after every decision: sets the entity's timer, or drops the entity.
     private func settle(_ entity: EntityID, _ cell: EntityCell) {
-        // An entity that nothing ever happened to takes no room: a question about an unknown id leaves nothing.
+        // Drop an entity without any event, so that a query for an unknown id leaves nothing behind.
         if cell.kind.isLogged, !cell.hasHistory {
             forget(entity)
         } else {
@@ -344,7 +349,7 @@ final class ShardCore {
         if decision.erasesCachedReplies { record.forgotten.append(RequestTable.owner(entity)) }
     }
 
-    // MARK: state
+    // MARK: State
 
     func arm(_ id: EntityID, _ cell: EntityCell) {
         if hasLostTimers { return }
@@ -367,7 +372,7 @@ final class ShardCore {
 }
 
 extension CommandInput {
-    /// True only for a typed question: bytes from another node keep their key.
+    /// True only for a typed read. An encoded command from another node keeps its idempotency key.
     var isRead: Bool {
         if case .typed(let command) = self { command.isRead } else { false }
     }

@@ -8,12 +8,12 @@ public struct ShardInspection: Sendable {
     fileprivate let committed: CommittedEntities
     /// Shards that have not acknowledged all that was sent to them.
     public let unsettled: Set<ShardID>
-    /// How many messages were ever sent to each shard, and how many of each are taken in; since its recovery, if it had one.
+    /// The number of messages sent to each shard, and received from each shard, since that shard's last recovery.
     public let sent: [ShardID: UInt64]
     public let taken: [ShardID: UInt64]
     /// The recovery epochs of other shards, as far as this one knows them.
     public let epochs: [ShardID: UInt64]
-    /// Parts of its archive that have ended and are kept.
+    /// The completed parts of its archive that are retained.
     public let archiveParts: Range<UInt64>
     fileprivate let stubs: StubTable
 
@@ -26,24 +26,24 @@ public struct ShardInspection: Sendable {
 
 private struct CommittedEntities: Sendable {
     var all: [EntityID: any Entity] = [:]
-    /// Those at rest, with the bytes that they were read from: the same bytes are not read again.
+    /// The passivated entities with the bytes that they were decoded from, to avoid decoding the same bytes again.
     var resting: [EntityID: (bytes: [UInt8], entity: any Entity)] = [:]
 }
 
-/// What a replica of a shard holds after a record: the same for all replicas, or one of them is wrong.
+/// A hash of a replica's state after a record. If two replicas differ, one of them is wrong.
 public struct ShardDigest: Sendable, Hashable {
     public let shard: ShardID
-    /// The last record taken in.
+    /// The index of the last applied record.
     public let index: UInt64
     public let hash: UInt64
     public let hasCorrectIndexes: Bool
 }
 
-/// A replica that holds something else than its leader did after the same record.
+/// A replica whose state differs from its leader's after the same record.
 public struct StateDivergence: Sendable, Equatable, CustomStringConvertible {
     public let node: NodeID
     public let shard: ShardID
-    /// The record.
+    /// The index of that record.
     public let index: UInt64
 
     public var description: String {
@@ -52,7 +52,7 @@ public struct StateDivergence: Sendable, Equatable, CustomStringConvertible {
 }
 
 extension ShardCore {
-    /// - Parameter known: an earlier one; what it says of entities holds as long as nothing was committed since.
+    /// - Parameter known: an earlier inspection. Its entities are reused if nothing has been committed since.
     func inspection(since known: ShardInspection?) -> ShardInspection {
         let entities = known.flatMap { $0.committedIndex == state.index && $0.epoch == epoch ? $0.committed : nil }
         return ShardInspection(

@@ -1,13 +1,14 @@
 internal import Primitives
 
-/// One entry of a shard's log: what one or several decisions changed, what follows from it, and the answers to keep.
+/// One entry of a shard's log: the changes of one or more decisions, their outputs, and the replies to cache.
 struct ShardRecord: WireValue, Equatable {
     enum Cause: Equatable {
         /// First record: the recovery epoch of this log.
         case genesis(epoch: UInt64)
         /// Requests, timers, and messages of shards.
         case work
-        /// Another shard's recovery epoch became known; when another was known before, what that shard held is gone.
+        /// Another shard's recovery epoch became known. If a different one was known before, that shard has lost its
+        /// state.
         case peer(ShardID, epoch: UInt64)
         /// The version floor has risen: later records may use this format.
         case format(FormatVersion)
@@ -23,13 +24,13 @@ struct ShardRecord: WireValue, Equatable {
         var events: [UInt8]
     }
 
-    /// The messages of a stream up to one of them.
+    /// A position in the stream to or from one shard.
     struct StreamPlace: WireValue, Equatable {
         var shard: ShardID
         var sequence: UInt64
     }
 
-    /// What an entity puts aside.
+    /// An entry that an entity archives.
     struct Aside: WireValue, Equatable {
         var entity: EntityID
         var content: Archived
@@ -38,28 +39,28 @@ struct ShardRecord: WireValue, Equatable {
     struct KeptReply: WireValue, Equatable {
         var key: RequestKey
         var reply: [UInt8]
-        /// The entity that gave it (``RequestTable/owner(_:)``).
+        /// The entity that replied (``RequestTable/owner(_:)``).
         var owner: UInt64
     }
 
-    /// Given by the leader that appended it, who knows it again by it; no two leaders use one number.
+    /// The number by which the leader recognizes its own record. No two leaders use the same number.
     var number: UInt64 = 0
-    /// Of the last decision.
+    /// The time of the last decision.
     var time: Instant
     var cause: Cause
-    /// What of each source is taken in, also where it changed nothing.
+    /// The position reached in each incoming stream, including messages that changed nothing.
     var marks: [StreamPlace] = []
     /// Outgoing messages that other shards have acknowledged since the last record.
     var trims: [StreamPlace] = []
     var changes: [Change] = []
     var outgoing: [StreamMessage] = []
     var kept: [KeptReply] = []
-    /// What readers of the entities' topics are told.
+    /// The events to publish to the readers of the entities' topics.
     var notices: [Notice] = []
     var archived: [Aside] = []
-    /// Entities of which the answers that were kept are to go.
+    /// The entities whose cached replies must be erased.
     var forgotten: [UInt64] = []
-    /// What the leader held after an earlier record, for its followers to compare.
+    /// The leader's state hash after an earlier record, for its followers to compare.
     var check: StateCheck?
     /// Applied after `changes`. An empty list takes no bytes, which is the encoding of format 23.
     var history: [HistoryChange] = []
@@ -69,7 +70,7 @@ struct ShardRecord: WireValue, Equatable {
         self.cause = cause
     }
 
-    /// Takes in the record of a later decision.
+    /// Merges the record of a later decision into this one.
     mutating func join(_ later: ShardRecord) {
         time = later.time
         for mark in later.marks {

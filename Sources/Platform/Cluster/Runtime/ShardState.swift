@@ -1,8 +1,8 @@
 internal import Primitives
 
-/// What the committed records of a shard amount to, beside its entities. Every replica holds the same.
+/// The state that results from a shard's committed records, apart from its entities. It is the same on every replica.
 struct ShardState {
-    /// The last record taken in.
+    /// The index of the last applied record.
     var index: UInt64 = 0
     var time = Instant.zero
     /// The recovery epoch of the shard; 0 before its first record.
@@ -19,7 +19,7 @@ struct ShardState {
     /// The archive parts of the series that format 23 does not have.
     var laterSeries: [Range<UInt64>] { [feed.parts, history.parts] }
 
-    /// Takes in what a record says beside its changes of entities.
+    /// Applies everything in a record except the changes of entities.
     mutating func apply(_ record: ShardRecord, index: UInt64, map: ShardMap, planted: PlantedBug?) {
         self.index = index
         time = max(time, record.time)
@@ -69,7 +69,7 @@ extension ShardState {
     }
 }
 
-/// What a leader has appended and nobody has committed yet, on top of the ``ShardState``. Thrown away with the leadership.
+/// The effects of the leader's uncommitted records, on top of the ``ShardState``. Discarded when the leadership ends.
 struct ShardOverlay {
     struct Kept {
         let body: UInt64
@@ -83,10 +83,10 @@ struct ShardOverlay {
     var format: FormatVersion
     var marks: [ShardID: UInt64]
     var epochs: [ShardID: UInt64]
-    /// Shards that spoke with another epoch than the one known (nil: with several): when they are told the known one again,
-    /// and how often yet.
+    /// The shards that have sent an epoch other than the known one (nil if they sent several), with the time of the
+    /// next epoch query and the number of queries left.
     var disputes: [ShardID: (epoch: UInt64?, due: Instant, left: Int)] = [:]
-    /// Acknowledged messages that the next record lets go.
+    /// The acknowledged messages that the next record will drop.
     var trims: [ShardID: UInt64] = [:]
     var requests: [String: Kept] = [:]
     /// Entities whose eviction, restore or deletion is not committed yet.
@@ -102,7 +102,7 @@ struct ShardOverlay {
         held = state.history.held
     }
 
-    /// A decision goes into the record of this number.
+    /// Adds the effects of a decision that goes into the record with this number.
     mutating func note(_ decided: ShardRecord, number: UInt64, stubs: StubTable) {
         time = max(time, decided.time)
         if case .genesis(let epoch) = decided.cause { self.epoch = epoch }

@@ -1,15 +1,16 @@
 internal import Primitives
 
-/// The logged streams of one shard: an outbox for each target, a mark for each source, the epochs of both ends.
+/// The logged message streams of one shard: an outbox for each target, a mark (the last message received) for each
+/// source, and the epochs of both ends.
 ///
-/// Everything here follows from the shard's records, except how far a stream was sent and acknowledged.
+/// All of it derives from the shard's records, except how far each stream has been sent and acknowledged.
 struct ShardStreams {
-    /// Messages on their way to one shard, oldest first.
+    /// The undelivered messages to one shard, oldest first.
     struct Outbox {
         var messages: ArraySlice<StreamMessage> = []
-        /// Sequence number of the first message kept, from 1.
+        /// The sequence number of the first retained message, from 1.
         var first: UInt64 = 1
-        /// Soft: the last number sent, and the last acknowledged.
+        /// Soft state: the last sequence numbers sent and acknowledged.
         var sent: UInt64 = 0
         var acknowledged: UInt64 = 0
         var lastProgress = Instant.zero
@@ -49,25 +50,25 @@ struct ShardStreams {
         }
     }
 
-    /// Messages in one frame, and sent without acknowledgement.
+    /// The maximum number of messages in one frame, and in flight without acknowledgement.
     static let frameLimit = 256
     static let windowLimit = 4_096
-    /// When unacknowledged messages are sent again though no link was lost.
+    /// The delay after which unacknowledged messages are retransmitted even if no link was lost.
     static let resendAfter = TimeSpan.seconds(2)
-    /// Marks that make an outbox be sent again after each change of its target's leader.
+    /// The number of marks that can trigger a retransmission after each change of the target's leader.
     static let doubtLimit = 3
-    /// So often a shard is asked again whether it has a new log. No answer comes where it has none.
+    /// How many times a shard is asked whether it has a new log. It does not respond if it has none.
     static let disputeLimit = 30
 
     private(set) var outboxes: [ShardID: Outbox] = [:]
-    /// Soft: how many marks of a target still make what they do not cover be sent again. See ``doubt(_:)``.
+    /// Soft state: how many more marks from each target trigger a retransmission. See ``doubt(_:)``.
     private var doubts: [ShardID: Int] = [:]
-    /// The recovery epoch of each other shard, as far as known; absent: never heard of.
+    /// The recovery epoch of each other shard, if it is known.
     private(set) var epochs: [ShardID: UInt64] = [:]
-    /// What is part of the committed state, by source.
+    /// The last message from each source that is part of the committed state.
     private(set) var marks: [ShardID: UInt64] = [:]
 
-    /// Takes in what a committed record says about streams.
+    /// Applies a committed record to the streams.
     mutating func apply(_ record: ShardRecord, map: ShardMap, planted: PlantedBug?) {
         switch record.cause {
         case .peer(let shard, let epoch):
@@ -76,7 +77,7 @@ struct ShardStreams {
                 marks[shard] = nil
             }
             epochs[shard] = epoch
-            // What left without this epoch was refused.
+            // The target refused the frames that were sent without this epoch.
             rewind(shard)
         case .genesis, .work, .format, .feedExpiry: break
         }
@@ -87,26 +88,26 @@ struct ShardStreams {
         }
     }
 
-    /// Sent messages count as lost from here on, so that they are sent again.
-    /// - Parameter forgetting: a new leader knows no acknowledgement but those that the log has.
+    /// Treats the unacknowledged messages as lost, so that they are retransmitted.
+    /// - Parameter forgetting: true for a new leader, which knows only the acknowledgements in the log.
     mutating func rewind(_ target: ShardID, forgetting: Bool = false) {
         outboxes[target]?.rewind(forgetting: forgetting)
     }
 
-    /// What is sent from here on may reach a node that will lead the target and does not yet, and drops it. When it
-    /// leads it sends its mark unasked: then is the time to send again what that does not cover, not two seconds later.
-    /// Marks of the leader before may come first, so a few of them count.
+    /// Notes that messages may now reach a node that is about to lead the target, and drops them until it does. Once it
+    /// leads, it sends its mark unprompted. The messages after that mark are then retransmitted at once, not two
+    /// seconds later. Marks from the previous leader may arrive first, so several marks count.
     mutating func doubt(_ target: ShardID) { doubts[target] = Self.doubtLimit }
 
-    /// Whether a mark, already taken in, leaves something that may have been dropped.
+    /// Whether the mark that was just processed leaves messages that may have been dropped.
     mutating func confirmsDoubt(_ target: ShardID) -> Bool {
         guard let left = doubts[target] else { return false }
         doubts[target] = left > 1 ? left - 1 : nil
         return outboxes[target].map { $0.sent > $0.acknowledged } ?? false
     }
 
-    /// A cumulative acknowledgement.
-    /// - Returns: whether that is new; then the next record lets go what is acknowledged.
+    /// Processes a cumulative acknowledgement.
+    /// - Returns: whether it is new. If so, the next record drops the acknowledged messages.
     mutating func acknowledge(_ target: ShardID, upTo mark: UInt64, at now: Instant) -> Bool {
         outboxes[target]?.acknowledge(upTo: mark, at: now) ?? false
     }
@@ -130,19 +131,19 @@ struct ShardStreams {
         return targets.count > 1 ? targets.sorted() : targets
     }
 
-    /// The last message to each shard that there ever was.
+    /// The sequence number of the last message to each shard.
     var ends: [ShardID: UInt64] { outboxes.mapValues(\.last) }
 
-    /// Whether the messages up to these have arrived, and are no part of the state any more.
+    /// Whether the messages up to these numbers have been delivered and dropped from the state.
     func hasForgotten(_ ends: [ShardID: UInt64]) -> Bool {
-        // A stream that ends earlier than it did has begun anew, after a recovery of its target.
+        // If a stream's end has moved back, the stream has restarted after a recovery of its target.
         ends.allSatisfy { target, last in outboxes[target].map { $0.first > last || $0.last < last } ?? true }
     }
 
-    /// Those of these shards that this one has to do with.
-    func known(_ isMeant: (ShardID) -> Bool) -> [ShardID] {
-        let unheard = outboxes.keys.filter { epochs[$0] == nil && isMeant($0) }
-        return (epochs.keys.filter(isMeant) + unheard).sorted()
+    /// Returns those of the selected shards that have a stream to or from this one.
+    func known(_ isSelected: (ShardID) -> Bool) -> [ShardID] {
+        let unheard = outboxes.keys.filter { epochs[$0] == nil && isSelected($0) }
+        return (epochs.keys.filter(isSelected) + unheard).sorted()
     }
 
     /// Planted bug `forgetOutbox`: what a restart would lose if outgoing messages were not part of the log.
@@ -155,7 +156,7 @@ struct ShardStreams {
     }
 }
 
-/// How far messages were sent and acknowledged is soft, and not written.
+/// How far messages have been sent and acknowledged is soft state, and is not encoded.
 extension ShardStreams: WireValue {
     func encode(into writer: inout ByteWriter) {
         let boxes = outboxes.filter { $0.value.first > 1 || !$0.value.messages.isEmpty }.sorted { $0.key < $1.key }

@@ -1,40 +1,40 @@
 package import Primitives
 
-/// A hash over the committed entities of a shard that costs as much as what changed since it was last asked for: the
-/// sum of a hash for each entity, of which only those touched are encoded again.
+/// An incremental hash of a shard's committed entities. It is the sum of a hash for each entity, so only the entities
+/// that have changed since the last query are encoded again.
 ///
-/// What is at rest is in the sum with its bytes; what each one that is awake adds is remembered, so that it can be
-/// taken out again.
+/// A passivated entity's term in the sum can be recomputed from its bytes. An active entity's term is stored, so that
+/// it can be subtracted later.
 package struct StateHash {
     private var sum: UInt64 = 0
-    /// What entities that are awake add.
+    /// The terms of the active entities.
     private var parts: [EntityID: UInt64] = [:]
-    /// Entities that have changed since the last question.
+    /// The entities that have changed since the last query.
     private var touched: Set<EntityID> = []
 
     package init() {}
 
-    /// A committed event is about to change an entity.
+    /// Call before a committed event changes an entity.
     package mutating func touch(_ entity: EntityID) { touched.insert(entity) }
 
-    /// An entity at rest is woken.
+    /// Call when a passivated entity is activated.
     package mutating func wakes(_ entity: EntityID, _ bytes: [UInt8]) { parts[entity] = Self.part(entity, bytes) }
 
-    /// An entity goes to rest as these bytes.
+    /// Call when an entity is passivated as these bytes.
     package mutating func rests(_ entity: EntityID, _ bytes: [UInt8]) {
         let known = parts.removeValue(forKey: entity)
         guard touched.remove(entity) != nil else { return }
         sum = sum &+ Self.part(entity, bytes) &- (known ?? 0)
     }
 
-    /// An entity is read from a snapshot.
+    /// Adds an entity from a snapshot.
     package mutating func add(_ entity: EntityID, _ bytes: [UInt8], isAtRest: Bool) {
         let part = Self.part(entity, bytes)
         sum = sum &+ part
         if !isAtRest { parts[entity] = part }
     }
 
-    /// Nothing is left of an entity.
+    /// Removes an entity.
     package mutating func forget(_ entity: EntityID) {
         touched.remove(entity)
         sum = sum &- (parts.removeValue(forKey: entity) ?? 0)
@@ -58,7 +58,7 @@ package struct StateHash {
     }
 }
 
-/// What a leader's record says about the state after an earlier one, for its followers to hold theirs against.
+/// The leader's state hash after an earlier record, which followers compare with their own.
 struct StateCheck: WireValue, Equatable {
     let index: UInt64
     let hash: UInt64
@@ -79,16 +79,16 @@ struct StateCheck: WireValue, Equatable {
     }
 }
 
-/// The replicas of a shard compare what they hold: every so many entries each hashes its state, and the leader says in
-/// its next record what came out. A follower that got something else tells its operator and does not lead while
-/// another can, until a later check agrees.
+/// Comparing the replicas of a shard. Each replica hashes its state at a fixed interval of entries, and the leader puts
+/// its hash in its next record. A follower with a different hash alerts the operator, and avoids leading while another
+/// replica can, until a later check matches.
 extension ShardCore {
-    /// Hashes kept until the leader's word comes.
+    /// The number of hashes retained until the leader's hash arrives.
     private static let checksKept = 4
 
     var isChecked: Bool { settings.map.replicationFactor > 1 }
 
-    /// A record has been taken in: hashes the state if it is time.
+    /// Hashes the state if the record just applied has crossed an interval.
     func checkState(since before: UInt64) {
         guard isChecked, before / settings.checkEvery != state.index / settings.checkEvery else { return }
         let check = StateCheck(index: state.index, hash: currentHash())
@@ -97,7 +97,7 @@ extension ShardCore {
         untold = isLeading ? check : nil
     }
 
-    /// Holds the state that the leader had against this replica's.
+    /// Compares the leader's hash with this replica's.
     func compare(_ check: StateCheck?) {
         guard let check, let mine = checks.first(where: { $0.index == check.index }), mine == check || !differs else {
             return

@@ -2,7 +2,7 @@ public import Primitives
 
 /// What a frame is for. The numbers are part of the wire format.
 public enum FrameType: UInt8, Sendable {
-    /// First frame of the dialling side: who it is and what it speaks.
+    /// The first frame of the dialling side: its identity and the formats that it supports.
     case hello = 1
     /// The accepting side's own hello; the link is then up.
     case welcome = 2
@@ -13,26 +13,27 @@ public enum FrameType: UInt8, Sendable {
     case reply = 5
     /// Logged messages of one (source shard, target shard) stream, in order.
     case stream = 6
-    /// Up to which number a stream has been taken.
+    /// Acknowledges a stream's messages up to a sequence number.
     case streamMark = 7
-    /// A soft message: may be lost, doubled or late.
+    /// A soft message, which may be lost, duplicated or delayed.
     case soft = 8
     case ping = 9
     case pong = 10
-    /// A request to a node rather than to an entity, and its answer (event feeds, figures).
+    /// A request to a node rather than to an entity, and its response (event feeds, metrics).
     case nodeCall = 11
     case nodeReply = 12
     /// Messages between replicas of groups.
     case raft = 13
-    /// Which groups the sender leads, or follows the receiver in: the heartbeat of a pair of nodes.
+    /// The heartbeat of a pair of nodes: the groups that the sender leads, and in the response those in which it
+    /// follows.
     case beat = 14
     case beatAnswer = 15
-    /// A piece of a group's snapshot for a replica that is too far behind, and how it goes on.
+    /// A piece of a group's snapshot for a replica that lags too far, and the response that says how to continue.
     case snapshot = 16
     case snapshotAnswer = 17
-    /// A message of the membership (SWIM).
+    /// A membership message (SWIM).
     case gossip = 18
-    /// First frame of a node that is no member yet and wants to be, and the answer; the connection then closes.
+    /// The first frame of a node that wants to join, and the response. The connection then closes.
     case join = 19
     case joinAnswer = 20
 }
@@ -115,7 +116,7 @@ public struct TraceContext: Sendable, Equatable {
     }
 }
 
-/// Why bytes are no frame. The link closes, the reason is logged once and counted; the process goes on.
+/// Why bytes are not a valid frame. The link closes, and the reason is logged once and counted; the process continues.
 public enum FrameError: Error, Sendable, Equatable, CustomStringConvertible {
     case oversized(Int)
     case unknownType(UInt8)

@@ -2,14 +2,14 @@ internal import Consensus
 internal import NodeLog
 package import Primitives
 
-/// What stands in frames and log entries of shards, for tools that look at bytes without a node: whoever reads them and
-/// writes them again shows that both sides agree about the form.
+/// The encodings in frames and in shards' log entries, for tools that handle bytes without a node. Decoding and
+/// re-encoding a payload shows that both sides agree on its encoding.
 package enum PayloadForm: CaseIterable, Sendable {
     case call, reply, stream, mark, raft, beat, snapshotPiece, snapshotAnswer, question, events, record
-    /// Answers to questions of nodes.
+    /// Replies to node requests.
     case archivedEntry, archivePiece, streamProgress, feedReply
 
-    /// The form that a frame of this type carries; nil where it has one of its own target.
+    /// The encoding that a frame of this type carries, or nil if another target defines it.
     package init?(_ type: FrameType) {
         switch type {
         case .call, .soft: self = .call
@@ -26,7 +26,7 @@ package enum PayloadForm: CaseIterable, Sendable {
         }
     }
 
-    /// - Throws: ``WireError`` where the bytes have another form.
+    /// - Throws: ``WireError`` if the bytes have another encoding.
     package func rewritten(_ bytes: [UInt8]) throws(WireError) -> [UInt8] {
         switch self {
         case .call:

@@ -1,6 +1,6 @@
 internal import Primitives
 
-/// The payload of a `call` or `soft` frame: whom it is for, the key of the request, and the command.
+/// The payload of a `call` or `soft` frame: the target entity, the idempotency key and the command.
 struct CallPayload: Equatable {
     var entity: EntityID
     var key: RequestKey?
@@ -104,11 +104,11 @@ struct StreamMessage: WireValue, Equatable {
 }
 
 /// The payload of a `stream` frame: consecutive messages of one (source shard, target shard) stream. A stream is
-/// named by the recovery epochs of both ends, so that nothing of an old life is ever processed by a new one.
+/// identified by the recovery epochs of both ends, so that a shard never processes a message from before a recovery.
 struct StreamPayload: WireValue, Equatable {
     var source: ShardID
     var sourceEpoch: UInt64
-    /// As the sender's committed state knows it; 0 before it was told, and then the frame only asks for it.
+    /// The target's epoch in the sender's committed state. If it is 0, the frame only asks for the epoch.
     var targetEpoch: UInt64
     /// Sequence number of the first message, from 1.
     var first: UInt64
@@ -144,11 +144,11 @@ struct MarkPayload: WireValue, Equatable {
     /// The shard that acknowledges, and its epoch.
     var shard: ShardID
     var epoch: UInt64
-    /// The epoch of the stream's sender, as the receiver knows it; 0 before it was told.
+    /// The epoch of the stream's sender as the receiver knows it; 0 if it does not know it yet.
     var senderEpoch: UInt64
     /// Everything up to here is part of the receiver's committed state.
     var mark: UInt64
-    /// The epoch of a lost log of ``shard`` that the stream's sender still goes by, said back to it; otherwise 0.
+    /// If the stream's sender still uses the epoch of a lost log of ``shard``, that epoch; otherwise 0.
     var predecessor: UInt64
 
     init(shard: ShardID, epoch: UInt64, senderEpoch: UInt64, mark: UInt64, predecessor: UInt64) {

@@ -1,11 +1,11 @@
 import Primitives
 
 extension RaftGroup {
-    /// Proposes to change who belongs to the group.
+    /// Proposes a change of the group's members.
     ///
-    /// The new configuration is in force at once, here and wherever its entry is appended, and is taken back where that
-    /// entry is cut off (Raft paper, 6). One change at a time.
-    /// - Parameter replaced: ``configurationIndex`` as the caller knew it when it decided.
+    /// The new configuration takes effect on each replica as soon as its entry is appended, and is rolled back if that
+    /// entry is truncated (Raft paper, 6). Only one change can be in progress.
+    /// - Parameter replaced: the ``configurationIndex`` on which the caller based the change.
     /// - Returns: the index of the entry.
     /// - Throws: ``ConfigurationError``; nothing has then changed.
     public mutating func propose(
@@ -26,7 +26,7 @@ extension RaftGroup {
         return index
     }
 
-    /// The planted fault: a change of several voters as so many changes of one, none of which waits for the one before.
+    /// The planted fault: appends a change of several voters as single changes, without waiting for each to commit.
     private mutating func appendAtOnce(_ next: GroupConfiguration) -> UInt64 {
         var voters = configuration.voters
         for voter in next.voters where !voters.contains(voter) {
@@ -43,13 +43,13 @@ extension RaftGroup {
     /// The configuration in force.
     public var configuration: GroupConfiguration { configurations.current.configuration }
 
-    /// The index of the entry that brought the configuration in force; 0 for the founding one.
+    /// The index of the entry that introduced the current configuration; 0 for the founding one.
     @inlinable public var configurationIndex: UInt64 { configurations.currentIndex }
 
     /// The decision that the configuration in force carries out.
     @inlinable public var configurationDecision: UInt64 { configurations.currentDecision }
 
-    /// As long as this number stays, so does ``configuration``.
+    /// A number that changes whenever ``configuration`` may have changed.
     @inlinable public var configurationRevision: UInt64 { configurations.revision }
 
     private mutating func appendConfiguration(_ configuration: GroupConfiguration) -> UInt64 {
@@ -59,8 +59,8 @@ extension RaftGroup {
         return index
     }
 
-    /// Leaves a committed joint configuration (thesis, 4.3), and leadership if a committed configuration goes without
-    /// this replica (thesis, 4.2.2).
+    /// Leaves a committed joint configuration (thesis, 4.3). Steps down if a committed configuration does not have this
+    /// replica as a voter (thesis, 4.2.2).
     mutating func afterCommit() {
         let current = configurations.current
         guard role == .leader, hasCommittedInTerm, current.index <= commit else { return }
@@ -69,9 +69,9 @@ extension RaftGroup {
             _ = appendConfiguration(current.configuration.left)
             advanceCommit()
         } else if !current.configuration.isVoter(id) {
-            // Whoever has everything need not wait for its timer.
-            let heir = progress.first { $0.isVoter && $0.id != id && $0.match == log.lastIndex }
-            if let heir { send(to: heir.id, .timeoutNow) }
+            // A voter with the whole log need not wait for its election timeout.
+            let successor = progress.first { $0.isVoter && $0.id != id && $0.match == log.lastIndex }
+            if let successor { send(to: successor.id, .timeoutNow) }
             becomeFollower(in: term, of: nil)
         }
     }

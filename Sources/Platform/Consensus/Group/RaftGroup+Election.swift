@@ -1,10 +1,11 @@
 extension RaftGroup {
-    /// Heartbeats at which a question before a campaign is asked again.
-    private static let repeatedQuestions = 3
+    /// The number of heartbeat intervals in which a pre-vote request is repeated.
+    private static let preVoteRepeats = 3
 
-    /// Campaigns now, beginning with the question whether it could win (thesis, 9.6).
+    /// Campaigns now, starting with a pre-vote (thesis, 9.6).
     ///
-    /// Does nothing in a leader and in a replica that cannot lead: no voter, damaged, or told not to.
+    /// Does nothing on a leader, or on a replica that cannot lead: it is not a voter, its log is damaged, or
+    /// ``mayCampaign`` is false.
     public mutating func campaign() {
         guard role != .leader else { return }
         if askWitness() { return }
@@ -17,11 +18,12 @@ extension RaftGroup {
         countPreVotes()
     }
 
-    /// Takes a hint that a replica is gone.
+    /// Handles a hint that a replica is gone.
     ///
-    /// A follower of it forgets its leader, so that it may help to elect another at once, and campaigns; who goes first
-    /// and how often is the driver's decision (`campaigning` false: only forget). Safety rests with the votes. A leader
-    /// gives up a transfer to it and probes it anew.
+    /// If that replica was the leader, this one forgets it, so that it can vote for another at once, and campaigns. The
+    /// driver decides which replica campaigns first and how often; with `campaigning` false, this one only forgets the
+    /// leader. Safety depends on the votes alone. A leader abandons a transfer to the lost replica, and probes it
+    /// again.
     public mutating func peerLost(_ replica: ReplicaID, campaigning: Bool = true) {
         if role == .leader {
             if transfer?.target == replica { transfer = nil }
@@ -35,12 +37,12 @@ extension RaftGroup {
 
     var electors: [ReplicaID] { configurations.current.configuration.electors }
 
-    /// A replica outside its newest configuration campaigns as long as that may be uncommitted: its log can be the only
-    /// one that the others may elect (thesis, 4.2.2).
+    /// A replica that its newest configuration omits still campaigns while that configuration may be uncommitted,
+    /// because its log may be the only one that the others can elect (thesis, 4.2.2).
     var mayLead: Bool { mayCampaign && condition == .intact && configurations.hasVoter(id, since: commit) }
 
-    /// Whether a leader of this term was heard of within the shortest election timeout (thesis, 4.2.3). A leader hears
-    /// itself; it steps down by itself when it loses its quorum.
+    /// Whether this term's leader has been in contact within the minimum election timeout (thesis, 4.2.3). Always true
+    /// on a leader, which steps down by itself when it loses its quorum.
     var hearsLeader: Bool { role == .leader || (leader != nil && electionElapsed < settings.electionTicks) }
 
     mutating func resetElectionTimer() {
@@ -53,7 +55,8 @@ extension RaftGroup {
         if newTerm > term {
             term = newTerm
             vote = nil
-            // What was promised in an earlier term and not written yet may be cut off before it is.
+            // Drop the responses of an earlier term that wait for a write, because their entries may be truncated
+            // first.
             promises.removeAll(keepingCapacity: true)
         }
         if role != .follower || newLeader != nil { resetElectionTimer() }
@@ -63,7 +66,7 @@ extension RaftGroup {
         votes = [:]
     }
 
-    /// Steps down as a leader, for instance when the node finds its clock off. The term stays.
+    /// Steps down as leader, for example because the node's clock is off. The term does not change.
     public mutating func stepDown() {
         if role == .leader { becomeFollower(in: term, of: nil) }
     }
@@ -77,31 +80,31 @@ extension RaftGroup {
         mayHaveAppends = false
     }
 
-    // MARK: pre-vote
+    // MARK: Pre-vote
 
     mutating func answerPreVote(_ message: RaftMessage, _ last: LogPosition) {
-        // The candidate's term may be later: the question changes nobody's term.
+        // The candidate's term may be later, but a pre-vote changes no replica's term.
         let granted = !hearsLeader && mayTrust(last)
         send(to: message.from, .preVoteAnswer(campaign: message.term + 1, granted: granted))
-        // Nobody leads, and who asks cannot win without an entry that is here: the one to ask is this replica.
-        if leader == nil, role == .follower, last < log.last, mayLead { hasten() }
-        // Whoever asks a leader has lost sight of it.
+        // There is no leader, and the candidate lacks an entry that this replica has, so this replica should campaign.
+        if leader == nil, role == .follower, last < log.last, mayLead { campaignSoon() }
+        // If this replica leads, the pre-vote shows that the candidate has lost contact with it.
         peerFound(message.from)
     }
 
-    /// Campaigns within two heartbeats: two replicas that are asked at once seldom wake at once.
-    private mutating func hasten() {
+    /// Campaigns within two heartbeats. The delay is random, so that two replicas rarely campaign at once.
+    private mutating func campaignSoon() {
         let rest = Int.random(in: 1...2 * settings.heartbeatTicks, using: &random)
         electionElapsed = max(electionElapsed, electionTimeout - rest)
     }
 
-    /// Asks those who have not agreed once more at each of the first heartbeats of a campaign.
+    /// Repeats the pre-vote request to the voters that have not granted it, at each of the campaign's first heartbeats.
     ///
-    /// Whoever learns a moment earlier than the others that the leader is gone hears from them that it is not, and would
-    /// wait for a whole election timeout.
+    /// A replica that detects the leader's loss slightly before the others is refused by them, and would otherwise wait
+    /// for a whole election timeout.
     mutating func askAgain(since before: Int) {
         let beat = electionElapsed / settings.heartbeatTicks
-        guard beat > before / settings.heartbeatTicks, beat <= Self.repeatedQuestions else { return }
+        guard beat > before / settings.heartbeatTicks, beat <= Self.preVoteRepeats else { return }
         for elector in electors where elector != id && votes[elector] != true {
             send(to: elector, .preVote(last: log.last))
         }
@@ -121,10 +124,11 @@ extension RaftGroup {
         }
     }
 
-    // MARK: votes
+    // MARK: Votes
 
-    /// Begins an election (Raft paper, 5.2). The requests leave when the own vote is durable: they name a log, and a
-    /// candidate that came back with a shorter one could win the same term with votes for the longer.
+    /// Starts an election (Raft paper, 5.2). The requests are sent only once this replica's own vote is durable. They
+    /// describe its log, and a candidate that restarted with a shorter log could otherwise win the same term with the
+    /// votes for the longer one.
     mutating func beginElection(isForced: Bool) { beginElection(isForced: isForced, asking: electors) }
 
     mutating func beginElection(isForced: Bool, asking electors: [ReplicaID]) {
@@ -152,8 +156,8 @@ extension RaftGroup {
         promise(to: candidate, .voteAnswer(granted: true))
     }
 
-    /// The election restriction (Raft paper, 5.4.1), and what damage adds to it: no candidate gets a vote that lacks
-    /// something which this replica has acknowledged, be it lost since.
+    /// The election restriction (Raft paper, 5.4.1), extended for damaged logs: a candidate must have every entry that
+    /// this replica has acknowledged, even if this replica has since lost it.
     private func mayTrust(_ candidate: LogPosition) -> Bool {
         guard candidate >= log.last else { return false }
         switch condition {

@@ -1,12 +1,11 @@
 import Primitives
 
 extension RaftGroup {
-    /// Takes note that a replica says that it leads this group in a term, as a heartbeat would, but without a commit
-    /// index.
+    /// Records a replica's claim that it leads this group in a term. It acts as a heartbeat without a commit index.
     ///
-    /// For drivers that send one beat for all idle groups of a pair of nodes. Only the replica's own statement about
-    /// this very group and term counts; that its node is alive says nothing. Where afterwards ``leader`` is the replica
-    /// and ``term`` the term, the driver tells the leader so (``vouch(follower:term:)``).
+    /// This is for drivers that send one beat for all idle groups of a pair of nodes. Only the replica's own claim
+    /// about this group and term counts; a live node proves nothing. If ``leader`` and ``term`` match the claim
+    /// afterwards, the driver confirms that to the leader (``vouch(follower:term:)``).
     public mutating func vouch(leader replica: ReplicaID, term stated: UInt64) {
         guard replica != id, stated >= 1, stated >= term, stated <= LogPosition.largestNumber else { return }
         guard stated > term || role != .leader else { return }
@@ -29,7 +28,7 @@ extension RaftGroup {
 
     mutating func takeCommitted(_ index: UInt64, from replica: ReplicaID) {
         guard follow(replica) else { return }
-        // The leader names no index beyond what this replica accepted from it; damage may have made the log shorter.
+        // The leader never sends an index beyond what this replica has accepted, but damage may have shortened the log.
         commit(to: min(index, log.lastIndex))
     }
 
@@ -39,7 +38,7 @@ extension RaftGroup {
         send(to: replica, .heartbeatAnswer(commit: commit, round: round))
     }
 
-    /// Takes entries from the leader (Raft paper, 5.3).
+    /// Handles entries from the leader (Raft paper, 5.3).
     mutating func takeAppend(from replica: ReplicaID, previous: LogPosition, entries: [LogEntry], commit known: UInt64)
     {
         guard follow(replica) else { return }
@@ -48,7 +47,7 @@ extension RaftGroup {
             promise(to: replica, .appendAccepted(match: commit))
             return
         }
-        // What is committed agrees with every later leader, so only the rest needs a look.
+        // Committed entries match every later leader's log, so only the rest must be checked.
         let skipped = commit > previous.index ? commit - previous.index : 0
         let start = skipped == 0 ? previous : LogPosition(index: commit, term: log.term(at: commit) ?? 0)
         guard let own = log.term(at: start.index), own == start.term || fault == .dropTermCheck else {
@@ -68,13 +67,13 @@ extension RaftGroup {
             .appendRejected(previous: previous.index, hint: hint, lostEntries: condition != .intact))
     }
 
-    /// Appends what is not there yet and cuts off what contradicts it. False, with nothing changed, if a configuration
-    /// cannot be read.
+    /// Appends the new entries, and truncates those that conflict with them. Returns false and changes nothing if a
+    /// configuration cannot be decoded.
     private mutating func store(_ entries: ArraySlice<LogEntry>) -> Bool {
         guard let first = entries.firstIndex(where: { log.term(at: $0.index) != $0.term }) else { return true }
-        let news = entries[first...]
+        let newEntries = entries[first...]
         var found: [(UInt64, GroupConfiguration)] = []
-        for entry in news where entry.kind == .configuration {
+        for entry in newEntries where entry.kind == .configuration {
             guard let configuration = try? GroupConfiguration(decoding: entry.payload), configuration != .nobody else {
                 return false
             }
@@ -87,7 +86,7 @@ extension RaftGroup {
             configurations.truncate(from: start)
             storage.truncate(from: start)
         }
-        for entry in news { log.append(entry) }
+        for entry in newEntries { log.append(entry) }
         for (index, configuration) in found { configurations.append(configuration, at: index) }
         return true
     }

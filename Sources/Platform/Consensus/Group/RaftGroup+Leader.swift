@@ -1,12 +1,12 @@
 import Primitives
 
 extension RaftGroup {
-    // MARK: proposals
+    // MARK: Proposals
 
     /// Appends an entry to the log of the group that this replica leads.
     ///
-    /// It is executed when ``Ready/committed`` brings an entry of this index and the current ``term``; if it brings one
-    /// of another term there, it will never be.
+    /// The entry is executed if ``Ready/committed`` delivers an entry with its index and the current ``term``. If an
+    /// entry of another term is delivered at that index, it will never be executed.
     /// - Returns: the entry's index.
     /// - Throws: ``ProposalError``; nothing has then changed.
     public mutating func propose(_ payload: [UInt8]) throws(ProposalError) -> UInt64 {
@@ -27,7 +27,7 @@ extension RaftGroup {
         return entry.index
     }
 
-    // MARK: leadership
+    // MARK: Leadership
 
     mutating func becomeLeader() {
         precondition(role == .candidate, "only a candidate becomes leader, not a \(role)")
@@ -71,7 +71,7 @@ extension RaftGroup {
     mutating func tickLeader(_ count: Int) {
         ticks += count
         heartbeatElapsed += count
-        // Looked at first: after a pause nothing may be served before (check-quorum; thesis, 6.2).
+        // Check the quorum first, so that nothing is served after a pause (check-quorum; thesis, 6.2).
         guard isQuorum({ $0.id == id || ticks - $0.heardAt < settings.electionTicks }) else {
             becomeFollower(in: term, of: nil)
             return
@@ -86,17 +86,16 @@ extension RaftGroup {
         }
     }
 
-    /// Takes note that a follower's node says that it follows this leader in this term, as an answer to a heartbeat
-    /// would.
+    /// Records a follower's confirmation that it follows this leader in this term. It acts as a heartbeat response.
     public mutating func vouch(follower replica: ReplicaID, term: UInt64) {
         guard role == .leader, term == self.term, let position = position(of: replica) else { return }
         progress[position].heardAt = ticks
     }
 
-    /// Takes a hint that a replica can be reached (again): its node has connected.
+    /// Handles a hint that a replica is reachable, because its node has connected.
     ///
-    /// A leader then finds out what the replica has and tells it the commit index, also in an idle group: after a
-    /// restart it knows less than before. Others do nothing.
+    /// A leader then probes the replica and sends it the commit index, even in an idle group, because a restarted
+    /// replica knows less than before. Other roles do nothing.
     public mutating func peerFound(_ replica: ReplicaID) {
         guard role == .leader, let position = position(of: replica), replica != id else { return }
         progress[position].commitKnown = 0
@@ -110,14 +109,14 @@ extension RaftGroup {
         let awaited = reads.isAwaitingRound
         let round = awaited ? reads.begin(at: commit) : reads.round
         for position in progress.indices where progress[position].id != id {
-            if awaited || !settings.heartbeatsByDriver || isWanting(progress[position]) {
+            if awaited || !settings.heartbeatsByDriver || needsHeartbeat(progress[position]) {
                 sendHeartbeat(position, round: round)
             }
         }
     }
 
-    /// Whether a member needs a heartbeat although the driver vouches for it.
-    private func isWanting(_ member: Progress) -> Bool {
+    /// Whether a member needs a heartbeat although the driver's beats cover it.
+    private func needsHeartbeat(_ member: Progress) -> Bool {
         member.state != .replicate || member.match < log.lastIndex || member.commitKnown < commit
     }
 
@@ -135,7 +134,8 @@ extension RaftGroup {
             finishReads()
         }
         progress[position].isPaused = false
-        // Also one that knows less than it was told is asked: it may have restarted with a damaged log.
+        // Also probe a member whose commit index is lower than the one sent to it: it may have restarted with a damaged
+        // log.
         let isBehind = progress[position].match < log.lastIndex || known < min(progress[position].match, commit)
         if isBehind || progress[position].state != .replicate {
             progress[position].isNudged = true
@@ -144,10 +144,10 @@ extension RaftGroup {
         offerLeadership(to: position)
     }
 
-    // MARK: commitment
+    // MARK: Commitment
 
-    /// Has the followers told of the commit of an own entry as soon as there is one; of others they hear with the next
-    /// entries, or a heartbeat later. For what somebody waits for beside a follower. Ascending; others are ignored.
+    /// Requests that followers learn of this entry's commit at once, because a client waits on a follower's node. They
+    /// learn of other commits with the next entries or heartbeat. Indexes must ascend; others are ignored.
     public mutating func announceCommit(of index: UInt64) {
         guard role == .leader, index > commit, index > awaited.last ?? 0 else { return }
         awaited.append(index)
@@ -161,7 +161,8 @@ extension RaftGroup {
         for position in progress.indices where progress[position].id != id { announceAwaited(to: position) }
     }
 
-    /// Once a member: whoever does not hold the entry yet is told when it does.
+    /// Announces the awaited commit to a member once. A member that lacks the entry gets the announcement when it has
+    /// it.
     mutating func announceAwaited(to position: Int) {
         let member = progress[position]
         guard member.commitTold < awaitedCommit, member.match >= awaitedCommit else { return }
@@ -199,7 +200,7 @@ extension RaftGroup {
         return best
     }
 
-    /// Counts what of the own log is durable towards commitment.
+    /// Counts the leader's own durable entries towards the commit.
     mutating func countOwnLog() {
         guard role == .leader, let position = position(of: id) else { return }
         progress[position].match = storage.durableIndex

@@ -1,7 +1,8 @@
 extension RaftGroup {
-    /// Whether ``takeReady()`` would bring anything.
+    /// Whether ``takeReady()`` would return any output.
     ///
-    /// It changes nothing: a getter that is not `mutating` is handed a copy of a group that stands in a class.
+    /// The getter changes nothing. It is `mutating` because a nonmutating one would get a copy of a group that is
+    /// stored in a class.
     public var hasReady: Bool {
         mutating get {
             !pending.isEmpty || !promises.isEmpty || commit > handedOut || !isReported
@@ -10,7 +11,7 @@ extension RaftGroup {
         }
     }
 
-    /// Takes everything that is to be done now.
+    /// Takes all pending output.
     public mutating func takeReady() -> Ready {
         if role == .leader {
             beginReadRound()
@@ -35,12 +36,12 @@ extension RaftGroup {
         pending.messages.append(RaftMessage(from: id, to: replica, term: term, body: body))
     }
 
-    /// Sends once everything that the replica holds in memory now is durable.
+    /// Sends a message once everything that the replica now has in memory is durable.
     mutating func promise(to replica: ReplicaID, _ body: RaftMessage.Body) {
         promises.append(.send(RaftMessage(from: id, to: replica, term: term, body: body)))
     }
 
-    /// Lets promises wait for the last write handed out; if that is durable, they are kept at once.
+    /// Makes the new promises wait for the latest write. If that write is already durable, they are fulfilled at once.
     private mutating func gatePromises() {
         guard !promises.isEmpty else { return }
         let made = promises

@@ -1,11 +1,10 @@
 extension RaftGroup {
-    /// Asks for an index that a linearizable read has to wait for (thesis, 6.4; "ReadIndex").
+    /// Requests the index that a linearizable read must wait for (thesis, 6.4, "ReadIndex").
     ///
-    /// The answer is a ``ReadIndex`` or a failed read of ``Ready``. Reads wait until an entry of the leader's term is
-    /// committed; then a round of heartbeats with a number of its own confirms that this replica still leads. One round
-    /// serves all the reads that came before it. A driver that takes the ``Ready`` of many groups in turn may put their
-    /// heartbeats to one node into one frame.
-    /// - Parameter id: the caller's name for the read; given back, not compared.
+    /// A later ``Ready`` has the result, as a ``ReadIndex`` or a failed read. Reads wait until an entry of the leader's
+    /// term is committed. A numbered round of heartbeats then confirms that this replica still leads. One round serves
+    /// all reads that arrived before it. A driver may put the heartbeats of many groups for one node into one frame.
+    /// - Parameter id: the caller's id for the read. It is returned with the result, and never compared.
     public mutating func requestRead(id read: UInt64) {
         guard role == .leader, reads.count < settings.pendingReads else {
             pending.failedReads.append(read)

@@ -1,6 +1,6 @@
-/// When a damaged log is whole again.
+/// Deciding when a damaged log is intact again.
 extension RaftGroup {
-    /// Ends the rules for a damaged log once it reaches what it lost.
+    /// Marks a damaged log as intact once it has caught up with the entries that it lost.
     mutating func reviewCondition() {
         let lost: LogPosition?
         switch condition {
@@ -14,20 +14,20 @@ extension RaftGroup {
         lostTerm = nil
     }
 
-    /// A later term became known. A replica that has lost its own may have acknowledged entries in that one, so an entry of
-    /// it proves nothing, unless it began after the restart.
+    /// Handles a later term on a replica that has lost its own term. The replica may have acknowledged entries in that
+    /// term, so an entry of it proves nothing, unless the term began after the restart.
     ///
-    /// It did where a candidate asks for votes (which is why ``admits(_:)`` does not come here then), and where its leader
-    /// has spoken in an earlier term since the restart.
+    /// A term is known to have begun after the restart if a candidate requests votes for it (so ``admits(_:)`` does not
+    /// call this then), or if its leader has sent a message in an earlier term since the restart.
     mutating func mayHaveKnown(_ newTerm: UInt64, ledBy leader: ReplicaID?) {
         guard let lostTerm, leader.map({ !lostTerm.isEarlier($0, than: newTerm) }) ?? true else { return }
         restoredTerm = max(restoredTerm, newTerm)
     }
 }
 
-/// What a replica that has lost its term has heard since its restart, until it is whole.
+/// The terms that a replica has seen since it restarted without its own term, until it is intact again.
 struct LostTerm: Sendable {
-    /// The earliest term in which each replica has spoken.
+    /// The earliest term in which each replica has sent a message.
     private var earliest: [ReplicaID: UInt64] = [:]
 
     mutating func heard(_ replica: ReplicaID, in term: UInt64) {

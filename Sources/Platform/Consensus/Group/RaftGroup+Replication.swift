@@ -1,7 +1,7 @@
 extension RaftGroup {
-    /// Sends every member what it may have: entries ahead of the answers, a probe, or an order for a snapshot.
+    /// Sends each member what its state allows: pipelined entries, a probe, or a snapshot.
     ///
-    /// Called once per ``takeReady()``, so that the proposals of one batch share a message.
+    /// It is called once for each ``takeReady()``, so that the proposals of one batch share a message.
     mutating func sendAppends() {
         mayHaveAppends = false
         for position in progress.indices where progress[position].id != id {
@@ -39,7 +39,7 @@ extension RaftGroup {
         if progress[position].isNudged, sendAppend(position, []) { progress[position].isNudged = false }
     }
 
-    /// False when the place before the entries is compacted; the member then needs a snapshot.
+    /// Returns false if the entry before these has been compacted. The member then needs a snapshot.
     private mutating func sendAppend(_ position: Int, _ entries: [LogEntry]) -> Bool {
         let previous = progress[position].next - 1
         guard let previousTerm = log.term(at: previous) else {
@@ -52,7 +52,7 @@ extension RaftGroup {
         return true
     }
 
-    /// Orders a snapshot for a member that was heard of; one at a time.
+    /// Requests a snapshot transfer to a member that has responded recently, one at a time.
     private mutating func orderSnapshot(_ position: Int) {
         guard ticks - progress[position].heardAt < settings.electionTicks else { return }
         progress[position].state = .snapshot(log.snapshot.index)
@@ -60,13 +60,13 @@ extension RaftGroup {
         pending.snapshotsToSend.append(SnapshotOrder(to: progress[position].id, mark: log.snapshot))
     }
 
-    /// Takes note of how a snapshot that ``Ready/snapshotsToSend`` ordered has fared: installed there, or not.
+    /// Reports whether a snapshot that ``Ready/snapshotsToSend`` requested was installed on the follower.
     public mutating func snapshotSent(to replica: ReplicaID, succeeded: Bool) {
         guard role == .leader, let position = position(of: replica),
             case .snapshot(let index) = progress[position].state
         else { return }
         progress[position].probe(from: succeeded ? index + 1 : 0)
-        // After a failure the next heartbeat's answer, a sign of life, starts it again.
+        // After a failure, wait for the next heartbeat response, which shows that the member is alive.
         progress[position].isPaused = !succeeded
         mayHaveAppends = true
     }
@@ -83,13 +83,13 @@ extension RaftGroup {
         advanceCommit()
     }
 
-    /// Goes back to where the logs may agree, many entries at a time (Raft paper, end of 5.3).
+    /// Backs up to where the logs may match, skipping many entries at a time (Raft paper, end of 5.3).
     mutating func takeRejected(from replica: ReplicaID, previous: UInt64, hint: LogPosition, lostEntries: Bool) {
         guard role == .leader, let position = position(of: replica), replica != id else { return }
         progress[position].heardAt = ticks
         mayHaveAppends = true
         if lostEntries, hint.index < progress[position].match {
-            // Damage took entries that were acknowledged; what is committed stays so.
+            // Damage has destroyed acknowledged entries. Entries that are committed remain committed.
             progress[position].match = 0
             progress[position].probe(from: nextProbe(hint))
             return
@@ -99,7 +99,7 @@ extension RaftGroup {
         case .replicate:
             if previous > progress[position].match { progress[position].probe(from: 0) }
         case .probe:
-            // Anything but the answer to the last probe is old.
+            // Any response but the one to the last probe is stale.
             guard progress[position].next == previous + 1 else { return }
             progress[position].probe(from: max(1, min(previous, nextProbe(hint))))
         }

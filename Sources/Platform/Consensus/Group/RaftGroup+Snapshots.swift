@@ -1,6 +1,6 @@
 extension RaftGroup {
-    /// What a snapshot of the state after an entry has to carry, or `nil` where the entry is not held (any more) or not
-    /// on this replica's stable storage yet: a snapshot never runs ahead of the log beside it.
+    /// Returns the metadata for a snapshot of the state after an entry. Returns `nil` if the entry is not in memory, or
+    /// is not yet durable on this replica: a snapshot must never be ahead of the local log.
     public func mark(at index: UInt64) -> SnapshotMark? {
         guard index >= log.snapshot.index, index <= storage.durableIndex, let term = log.term(at: index) else {
             return nil
@@ -21,12 +21,13 @@ extension RaftGroup {
         configurations.compact(to: mark.index)
     }
 
-    /// Puts a snapshot in the place of the log up to its mark (Raft paper, 7; thesis, 5.3).
+    /// Replaces the log up to a snapshot's mark with that snapshot (Raft paper, 7; thesis, 5.3).
     ///
-    /// The driver has stored it and puts the application into its state when this returns true; entries handed out
-    /// before and not applied are covered by it. The log's end is kept if it agrees with the snapshot. Configurations
-    /// at or before the snapshot's index give way to the snapshot's: one that stayed could form a quorum of its own.
-    /// - Returns: false if the snapshot brings nothing new, or this replica leads; nothing has then changed.
+    /// The driver must have stored the snapshot, and restores the application from it if this returns true. The
+    /// snapshot covers any entries that were delivered but not yet applied. Later entries are retained if the log
+    /// matches the snapshot. The snapshot's configuration replaces all those at or before its index, because a stale
+    /// one could form a quorum of its own.
+    /// - Returns: false if the snapshot has nothing new, or this replica leads; nothing has then changed.
     public mutating func installSnapshot(_ mark: SnapshotMark) -> Bool {
         guard role != .leader, mark.position.isPlausible else { return false }
         guard mark.index > commit else {

@@ -1,6 +1,6 @@
-/// What a group tells operators and tests; a copy.
+/// A copy of a group's status, for operators and tests.
 public struct RaftStatus: Sendable, Equatable {
-    /// One line of a leader's table of members.
+    /// The leader's view of one member.
     public struct Member: Sendable, Equatable {
         public enum State: String, Sendable { case probe, replicate, snapshot }
 
@@ -9,9 +9,9 @@ public struct RaftStatus: Sendable, Equatable {
         public let next: UInt64
         public let state: State
         public let isLearner: Bool
-        /// Append messages under way.
+        /// The append messages in flight.
         public let inflight: Int
-        /// Ticks since the member was heard of.
+        /// The ticks since the member's last response.
         public let silence: Int
     }
 
@@ -62,16 +62,16 @@ extension RaftGroup {
             silence: ticks - member.heardAt)
     }
 
-    /// Changes of the members in the log that are not known to be committed; a leader never has more than one.
+    /// The number of configuration changes in the log that are not known to be committed. A leader has at most one.
     @inlinable public var pendingConfigurations: Int { configurations.count(after: commit) }
 
     /// The entry at an index, or `nil` where none is held.
     public func entry(at index: UInt64) -> LogEntry? { log.entry(at: index) }
 
-    /// The place of the last entry.
+    /// The position of the last entry.
     public var last: LogPosition { log.last }
 
-    /// Whether a member is known to hold the log of this leader but for what may be on its way.
+    /// Whether a member is known to have this leader's log, apart from entries that may be in flight.
     public func isCaughtUp(_ replica: ReplicaID) -> Bool {
         position(of: replica).map { progress[$0].match + settings.transferLag >= log.lastIndex } ?? false
     }

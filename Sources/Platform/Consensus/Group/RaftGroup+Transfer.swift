@@ -1,9 +1,8 @@
 extension RaftGroup {
-    /// Hands leadership over to another voter (thesis, 3.10).
+    /// Transfers the leadership to another voter (thesis, 3.10).
     ///
-    /// Proposals are refused meanwhile. When the target holds the whole log it is told to campaign at once, without the
-    /// question whether it could win. After ``RaftSettings/transferTicks`` without success this replica goes on
-    /// leading.
+    /// Proposals are refused meanwhile. Once the target has the whole log, it is asked to campaign at once, without a
+    /// pre-vote. If it has not taken over after ``RaftSettings/transferTicks``, this replica continues to lead.
     /// - Throws: ``TransferError``; nothing has then changed.
     public mutating func transferLeadership(to target: ReplicaID) throws(TransferError) {
         guard role == .leader else { throw .notLeader(leaderHint: leader) }
@@ -17,15 +16,15 @@ extension RaftGroup {
         offerLeadership(to: position)
     }
 
-    /// Begins a new term, as a transfer to this very replica would: for a repaired one that waits for it.
-    /// - Parameter mayVote: whether another voter can be counted on to vote.
-    /// - Returns: false, and nothing has changed, unless this replica leads and a quorum of such voters follows it closely.
+    /// Starts a new term, like a transfer to this same replica, for a repaired member that waits for one.
+    /// - Parameter mayVote: whether another voter can be relied on to vote.
+    /// - Returns: false, with nothing changed, unless this replica leads and a quorum of such voters is up to date.
     @discardableResult public mutating func renewTerm(countingOn mayVote: (ReplicaID) -> Bool) -> Bool {
         guard role == .leader, transfer == nil, condition == .intact, configuration.isVoter(id) else { return false }
         let wouldWin = configuration.isQuorum { voter in
             guard voter != id else { return true }
             guard let position = position(of: voter), mayVote(voter) else { return false }
-            // A vote waits behind the entries that a full disk has not taken.
+            // On a full disk, a vote would wait behind the entries that could not be written.
             return progress[position].match >= commit && ticks - progress[position].heardAt < settings.electionTicks
         }
         guard wouldWin else { return false }

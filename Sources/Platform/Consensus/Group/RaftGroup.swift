@@ -1,12 +1,14 @@
 import Primitives
 
-/// One replica of one Raft group: a pure value (Ongaro and Ousterhout, "In Search of an Understandable Consensus
+/// One replica of one Raft group, as a pure value (Ongaro and Ousterhout, "In Search of an Understandable Consensus
 /// Algorithm", 2014; Ongaro's thesis, 2014).
 ///
-/// Inputs are mutating methods; what they want done is collected and taken with ``takeReady()``. It knows no clock,
-/// disk, network or application. Everything is deterministic in the inputs and the seed. A driver calls the methods of
-/// one group one at a time, and after each input (or batch of inputs) takes the ``Ready`` and carries it out.
-/// It cannot be copied: to ask a property of one that stands in a class would otherwise copy all of it.
+/// Inputs are mutating methods, and their outputs accumulate until ``takeReady()``. The group has no clock, disk,
+/// network or application, and is deterministic given its inputs and seed. A driver calls a group's methods one at a
+/// time. After each input or batch of inputs, it takes the ``Ready`` and carries it out.
+///
+/// The type is noncopyable, because reading a property of a group that is stored in a class would otherwise copy the
+/// whole group.
 public struct RaftGroup: ~Copyable, Sendable {
     public let id: ReplicaID
     let settings: RaftSettings
@@ -26,23 +28,23 @@ public struct RaftGroup: ~Copyable, Sendable {
     public internal(set) var condition: ReplicaCondition
     /// See ``Restored/witness``.
     let witness: ReplicaID?
-    /// Whether this replica may become a leader; a node whose clock is off says no. Votes stay as they are.
+    /// Whether this replica may become leader. A node whose clock is off sets it to false. It does not affect voting.
     public var mayCampaign = true
-    /// The last term in which entries can have been made that damage took away: that of the restart, or, for a replica that
-    /// has lost its term, that of the learner which brings back what it has lost.
+    /// The last term that can have had entries that the damage destroyed. It is the term at the restart or, for a
+    /// replica that has lost its term, that of the learner that restores the entries.
     var restoredTerm: UInt64
-    /// While the term that this replica had may have been a later one.
+    /// Set while this replica's term before the restart may have been later than its current one.
     var lostTerm: LostTerm?
 
     // Elections.
     var electionElapsed = 0
     var electionTimeout = 0
-    /// The answers to the campaign; looked up, never walked through.
+    /// The responses to the campaign. Only looked up, never iterated, so hash order has no effect.
     var votes: [ReplicaID: Bool] = [:]
 
     // Leaders.
     var progress: [Progress] = []
-    /// Ticks of this leadership.
+    /// The ticks since this replica became leader.
     var ticks = 0
     var heartbeatElapsed = 0
     var termStart: UInt64 = 0
@@ -50,9 +52,9 @@ public struct RaftGroup: ~Copyable, Sendable {
     var transfer: Transfer?
     var reads = ReadQueue()
     var mayHaveAppends = false
-    /// Own entries of whose commit the followers are told at once, ascending, until they are committed.
+    /// The uncommitted entries whose commit must be announced to the followers at once, in ascending order.
     var awaited: ArraySlice<UInt64> = []
-    /// The last of them that is committed.
+    /// The last such entry that has been committed.
     var awaitedCommit: UInt64 = 0
 
     // The application.
@@ -61,7 +63,7 @@ public struct RaftGroup: ~Copyable, Sendable {
 
     // Storage and output.
     var storage: WriteTracker
-    /// Promises made since the last write was handed out; they wait for the next one.
+    /// The promises made since the last write was issued. They wait for the next write.
     var promises: [Promise] = []
     var gated: [GatedPromise] = []
     var pending = Pending()
@@ -72,7 +74,7 @@ public struct RaftGroup: ~Copyable, Sendable {
         var elapsed = 0
     }
 
-    /// What inputs have left for the next ``Ready``; the rest of that is found when it is taken.
+    /// The outputs collected for the next ``Ready``. Its other fields are computed when it is taken.
     struct Pending: Sendable {
         var messages: [RaftMessage] = []
         var readIndexes: [ReadIndex] = []
@@ -86,7 +88,7 @@ public struct RaftGroup: ~Copyable, Sendable {
         }
     }
 
-    /// What may happen only once it is durable.
+    /// An action that must wait until the state behind it is durable.
     enum Promise: Sendable {
         case send(RaftMessage)
         case countOwnVote(term: UInt64)
@@ -97,10 +99,10 @@ public struct RaftGroup: ~Copyable, Sendable {
         let promise: Promise
     }
 
-    /// Starts a replica, new or after a restart.
+    /// Starts a replica, either new or after a restart.
     ///
-    /// - Parameter seed: of the jitter of elections; different for each replica.
-    /// - Throws: ``RestoreError`` when `restored` or `settings` make no sense.
+    /// - Parameter seed: seeds the election jitter. It must differ for each replica.
+    /// - Throws: ``RestoreError`` if `restored` or `settings` is invalid.
     public init(
         id: ReplicaID, settings: RaftSettings = RaftSettings(), restored: Restored, seed: UInt64,
         planting fault: PlantedFault? = nil
@@ -132,13 +134,13 @@ public struct RaftGroup: ~Copyable, Sendable {
         resetElectionTimer()
     }
 
-    // MARK: inputs
+    // MARK: Inputs
 
-    /// Lets time pass.
+    /// Advances time.
     ///
-    /// After a pause a driver passes all the ticks missed in one call: a leader then first looks at how long ago it
-    /// heard of a quorum and steps down before it serves anything. A follower counts at most one heartbeat interval of
-    /// them, since what it missed may be waiting in its inbox.
+    /// After a pause, a driver passes all missed ticks in one call. A leader then checks when it last had contact with
+    /// a quorum, and steps down before it serves anything. A follower counts at most one heartbeat interval, because
+    /// the heartbeats that it missed may be waiting in its inbox.
     public mutating func tick(_ count: Int = 1) {
         precondition(count >= 1, "time passes forwards, got \(count) ticks")
         if role == .leader {
@@ -148,7 +150,7 @@ public struct RaftGroup: ~Copyable, Sendable {
             electionElapsed += min(count, settings.heartbeatTicks)
             if electionElapsed >= electionTimeout {
                 electionElapsed = electionTimeout
-                // One that is told not to lead knows all the same that nobody does.
+                // A replica that may not campaign still knows that the leader is gone.
                 if !mayCampaign { leader = nil }
                 campaign()
             } else if role == .preCandidate {
@@ -157,7 +159,7 @@ public struct RaftGroup: ~Copyable, Sendable {
         }
     }
 
-    /// Takes a message from another replica. Messages that make no sense are dropped.
+    /// Handles a message from another replica. Invalid messages are dropped.
     public mutating func receive(_ message: RaftMessage) {
         guard message.to == id, message.from != id, message.isPlausible else { return }
         lostTerm?.heard(message.from, in: message.term)
@@ -182,8 +184,8 @@ public struct RaftGroup: ~Copyable, Sendable {
         }
     }
 
-    /// The rules that hold for all messages (Raft paper, 5.1): a later term makes a follower, an earlier one is
-    /// refused. False when the message has been dealt with.
+    /// Applies the term rules for all messages (Raft paper, 5.1): a later term makes this replica a follower, and an
+    /// earlier one is refused. Returns false if the message needs no further handling.
     private mutating func admits(_ message: RaftMessage) -> Bool {
         if message.term > term { return admitsLater(message) }
         if message.term == term { return true }
@@ -195,7 +197,7 @@ public struct RaftGroup: ~Copyable, Sendable {
         case .requestVote:
             send(to: message.from, .voteAnswer(granted: false))
         case .append, .heartbeat:
-            // A leader of an earlier term learns of this one, or the group would wait for this replica for ever.
+            // Send the current term to a stale leader, or the group would wait for this replica for ever.
             if term >= 1 { send(to: message.from, .heartbeatAnswer(commit: 0, round: 0)) }
         case .timeoutNow:
             // A voter that has lost its log may have lost its term with it.
@@ -209,7 +211,8 @@ public struct RaftGroup: ~Copyable, Sendable {
         switch message.body {
         case .preVote: return true
         case .requestVote(_, let isForced):
-            // Whoever hears a leader helps nobody to depose it (thesis, 4.2.3), unless that leader asked for it.
+            // A replica in contact with a leader does not help to depose it (thesis, 4.2.3), unless that leader
+            // requested the election.
             if hearsLeader && !isForced { return false }
             becomeFollower(in: message.term, of: nil)
         case .append, .heartbeat, .committed:
@@ -222,7 +225,7 @@ public struct RaftGroup: ~Copyable, Sendable {
         return true
     }
 
-    /// Takes note that a write is on stable storage, and with it all earlier ones.
+    /// Records that a write, and all earlier ones, are on stable storage.
     public mutating func persisted(_ token: WriteToken) {
         guard storage.complete(token) else { return }
         var released = 0
@@ -234,7 +237,7 @@ public struct RaftGroup: ~Copyable, Sendable {
         countOwnLog()
     }
 
-    /// Takes note that the application has applied all entries up to an index that ``Ready/committed`` brought.
+    /// Records that the application has applied the entries from ``Ready/committed`` up to an index.
     public mutating func applied(upTo index: UInt64) {
         precondition(index <= handedOut, "entry \(index) cannot be applied, only \(handedOut) were handed out")
         applied = max(applied, index)

@@ -1,7 +1,7 @@
 import Primitives
 
-/// The configurations in a log, as a stack: the last one is in force as soon as its entry is appended, and is taken
-/// back when the entry is (Raft paper, 6).
+/// The configurations in a log, as a stack. The last one takes effect as soon as its entry is appended, and is rolled
+/// back if the entry is truncated (Raft paper, 6).
 @usableFromInline struct ConfigurationHistory: Sendable {
     struct Item: Sendable, Hashable {
         let index: UInt64
@@ -17,7 +17,7 @@ import Primitives
         items = [Item(index: mark.configurationIndex, configuration: mark.configuration)]
     }
 
-    /// What a log holds after a restart.
+    /// Rebuilds the history from a log after a restart.
     init(_ restored: Restored) throws(RestoreError) {
         self.init(restored.snapshot)
         for entry in restored.entries where entry.kind == .configuration {
@@ -39,7 +39,7 @@ import Primitives
         revision += 1
     }
 
-    /// Takes back the configurations of entries from `index` on.
+    /// Rolls back the configurations of the entries from `index` on.
     mutating func truncate(from index: UInt64) {
         while items.count > 1, current.index >= index { items.removeLast() }
         revision += 1
@@ -57,14 +57,14 @@ import Primitives
         return false
     }
 
-    /// Forgets what was before the configuration at `index`.
+    /// Drops the configurations before the one in effect at `index`.
     mutating func compact(to index: UInt64) {
         let kept = items.filter { $0.index > index }
         items = [item(at: index)] + kept
     }
 
-    /// Starts anew from a snapshot: its configuration replaces every one at or before its index. Those behind it stay
-    /// if the log behind it does.
+    /// Restarts from a snapshot, whose configuration replaces all those at or before its index. Later ones are retained
+    /// if the later entries are.
     mutating func restart(at mark: SnapshotMark, keepingLater: Bool) {
         let later = keepingLater ? items.filter { $0.index > mark.index } : []
         items = ConfigurationHistory(mark).items + later

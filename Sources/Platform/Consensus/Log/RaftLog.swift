@@ -1,7 +1,7 @@
 /// The entries that a replica holds in memory: everything since the last compaction and some more.
 package struct RaftLog: Sendable {
     private var slots: [LogEntry]
-    /// The place before the first entry held.
+    /// The position before the first entry in memory.
     package private(set) var base: LogPosition
     /// The newest snapshot that the driver can send; not before `base`.
     package private(set) var snapshot: SnapshotMark
@@ -61,7 +61,7 @@ package struct RaftLog: Sendable {
         slots.removeSubrange(slot(index)...)
     }
 
-    /// Takes note of a snapshot and drops what it covers but for at most `trailing` entries.
+    /// Records a snapshot and drops the entries that it covers, except for at most `trailing` of them.
     package mutating func compact(to mark: SnapshotMark, trailing: UInt64) {
         precondition(mark.index <= lastIndex && mark.index >= snapshot.index, "no entry \(mark.index) to compact to")
         snapshot = mark
@@ -74,7 +74,7 @@ package struct RaftLog: Sendable {
         base = LogPosition(index: index, term: term)
     }
 
-    /// Starts anew behind a snapshot, keeping the entries behind it if the log agrees with it.
+    /// Restarts from a snapshot. The entries after it are retained if the log matches it.
     package mutating func restart(at mark: SnapshotMark) {
         let keeps = term(at: mark.index) == mark.term
         slots = keeps ? entries(from: mark.index + 1) : []
@@ -82,11 +82,10 @@ package struct RaftLog: Sendable {
         base = mark.position
     }
 
-    /// The last place at or before `index` whose term is at most `term`: as far as a log with that term there can agree
-    /// with this one (Raft paper, end of 5.3).
+    /// Returns the last position at or before `index` whose term is at most `term`. A log that has that term at `index`
+    /// can match this one only up to there (Raft paper, end of 5.3).
     ///
-    /// Terms never fall along a log, so this halves the distance at each step. Before the entries held, the base stands
-    /// for what nobody here knows.
+    /// Terms never decrease along a log, so this is a binary search. For compacted entries it returns the base.
     package func lastAgreeing(atOrBefore index: UInt64, term: UInt64) -> LogPosition {
         var low = base.index
         var high = max(min(index, lastIndex), base.index)

@@ -1,8 +1,8 @@
-/// What has been handed to stable storage, and what of it is durable.
+/// Tracks what has been submitted to stable storage, and what is durable.
 ///
-/// Several writes may be under way; they become durable in order. A truncation takes the cut entries out of every write
-/// under way, so the acknowledgement of an old write says nothing about entries that came to the same places since,
-/// even if they equal the cut ones.
+/// Several writes can be in flight, and they become durable in order. A truncation removes its entries from every write
+/// in flight. The completion of an old write therefore says nothing about entries appended at the same indexes since,
+/// even if they are identical.
 struct WriteTracker: Sendable {
     private struct InFlight: Sendable {
         let number: UInt64
@@ -13,9 +13,9 @@ struct WriteTracker: Sendable {
     private var inFlight: [InFlight] = []
     private(set) var lastNumber: UInt64 = 0
     private(set) var persistedNumber: UInt64 = 0
-    /// The log up to here is on stable storage, and no write under way will remove any of it.
+    /// The log up to here is on stable storage, and no write in flight will remove any of it.
     private(set) var durableIndex: UInt64
-    /// The log up to here has been handed out.
+    /// The log up to here has been submitted.
     private(set) var handedIndex: UInt64
     private var truncateFrom: UInt64?
     private var snapshot: SnapshotMark?
@@ -38,7 +38,7 @@ struct WriteTracker: Sendable {
         return truncateFrom != nil || lastIndex > handedIndex || term != self.term || vote != self.vote
     }
 
-    /// Takes note that the log's entries from `index` on are gone.
+    /// Records that the entries from `index` on have been truncated.
     mutating func truncate(from index: UInt64) {
         if handedIndex >= index {
             handedIndex = index - 1
@@ -54,12 +54,12 @@ struct WriteTracker: Sendable {
         }
     }
 
-    /// Takes note that the log starts anew behind a snapshot.
+    /// Records that the log restarts after a snapshot.
     mutating func restart(at mark: SnapshotMark, keepingLater: Bool) {
         snapshot = mark
         if keepingLater {
             handedIndex = max(handedIndex, mark.index)
-            // The log begins behind the mark now: nothing can be cut off before it.
+            // The log now starts after the mark, so nothing before it can be truncated.
             if let from = truncateFrom, from <= mark.index { truncateFrom = mark.index + 1 }
         } else {
             limit(to: 0)
@@ -84,7 +84,7 @@ struct WriteTracker: Sendable {
         return write
     }
 
-    /// Takes note that everything up to a write is durable. False for a token that says nothing new.
+    /// Records that all writes up to a token are durable. Returns false for a stale or unknown token.
     mutating func complete(_ token: WriteToken) -> Bool {
         guard token.number > persistedNumber, token.number <= lastNumber else { return false }
         persistedNumber = token.number

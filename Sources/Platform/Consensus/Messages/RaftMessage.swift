@@ -1,4 +1,4 @@
-/// A message between two replicas of a group. It may be lost, delayed, repeated and overtaken by others.
+/// A message between two replicas of a group. It may be lost, delayed, duplicated or reordered.
 public struct RaftMessage: Hashable, Sendable {
     public let from: ReplicaID
     public let to: ReplicaID
@@ -16,9 +16,9 @@ public struct RaftMessage: Hashable, Sendable {
         self.body = body
     }
 
-    /// What a message says; the comment gives the tag on the wire.
+    /// The content of a message. Each case's comment gives its tag on the wire.
     public enum Body: Hashable, Sendable {
-        /// Would you vote for me in the term after mine? (1; thesis, 9.6)
+        /// (1; thesis, 9.6) Asks whether the receiver would vote for the sender in the sender's next term.
         case preVote(last: LogPosition)
         /// (2) `campaign` is the term that was asked for.
         case preVoteAnswer(campaign: UInt64, granted: Bool)
@@ -30,20 +30,21 @@ public struct RaftMessage: Hashable, Sendable {
         case append(previous: LogPosition, entries: [LogEntry], commit: UInt64)
         /// (6) The sender's durable log equals the leader's up to `match`.
         case appendAccepted(match: UInt64)
-        /// (7) The sender has no entry of that term at `previous`; `hint` is the last place that can match.
+        /// (7) The sender has no entry of that term at `previous`; `hint` is the last position that can match.
         /// `lostEntries`: the sender's log was damaged, so it may end before what it acknowledged earlier.
         case appendRejected(previous: UInt64, hint: LogPosition, lostEntries: Bool)
         /// (8) `round` confirms reads (thesis, 6.4); it rises within a term and is never used again.
         case heartbeat(commit: UInt64, round: UInt64)
-        /// (9) Also the answer to a leader of an earlier term, which steps down at the sight of the term.
+        /// (9) Also sent to a leader of an earlier term, which steps down when it sees the later term.
         case heartbeatAnswer(commit: UInt64, round: UInt64)
         /// (10) Campaign at once (thesis, 3.10).
         case timeoutNow
-        /// (11) The receiver holds the leader's log up to here, and it is committed. Not answered: a heartbeat says it again.
+        /// (11) The receiver has the leader's log up to this index, and it is committed. There is no response, because
+        /// a later heartbeat repeats the information.
         case committed(through: UInt64)
     }
 
-    /// Whether the numbers are such as replicas send; others are dropped before any calculation.
+    /// Whether a correct replica could have sent these numbers. Other messages are dropped before any arithmetic.
     var isPlausible: Bool {
         guard term <= LogPosition.largestNumber else { return false }
         switch body {

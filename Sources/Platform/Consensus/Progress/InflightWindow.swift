@@ -1,4 +1,4 @@
-/// The append messages under way to one follower, oldest first.
+/// The append messages in flight to one follower, oldest first.
 package struct InflightWindow: Sendable {
     private struct Message: Sendable {
         let lastIndex: UInt64
@@ -20,7 +20,7 @@ package struct InflightWindow: Sendable {
         bytes += size
     }
 
-    /// Forgets the messages that the follower has answered by accepting up to `index`.
+    /// Drops the messages that the follower has acknowledged by accepting entries up to `index`.
     package mutating func free(upTo index: UInt64) {
         while done < messages.count, messages[done].lastIndex <= index {
             bytes -= messages[done].bytes

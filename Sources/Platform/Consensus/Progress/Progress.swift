@@ -1,11 +1,11 @@
-/// What a leader knows of one member, itself included (Raft paper, figure 2: `matchIndex`, `nextIndex`).
+/// A leader's view of one member, which may be itself (Raft paper, figure 2: `matchIndex`, `nextIndex`).
 struct Progress: Sendable {
     enum State: Hashable, Sendable {
-        /// Looking for the place where the logs agree: one message at a time.
+        /// Searching for the position where the logs match, one message at a time.
         case probe
-        /// Sending ahead of the answers.
+        /// Pipelining entries without waiting for responses.
         case replicate
-        /// Waiting for the driver to bring a snapshot of this index over.
+        /// Waiting for the driver to transfer a snapshot at this index.
         case snapshot(UInt64)
     }
 
@@ -13,18 +13,18 @@ struct Progress: Sendable {
     var match: UInt64 = 0
     var next: UInt64
     var state = State.probe
-    /// The probe under way has not been answered; an answer to a heartbeat lets the next one go.
+    /// Set while a probe has had no response. A heartbeat response allows the next probe.
     var isPaused = false
     /// An empty message is to be sent, to find out whether earlier ones were lost.
     var isNudged = false
     var inflight = InflightWindow()
-    /// The leader's tick at which the member was last heard of in this term.
+    /// The leader's tick of the member's last response in this term.
     var heardAt: Int
-    /// The commit index that the member is known to know.
+    /// The commit index that the member has confirmed.
     var commitKnown: UInt64 = 0
-    /// The last awaited commit that the member was told of.
+    /// The last awaited commit that was announced to the member.
     var commitTold: UInt64 = 0
-    /// The last round of heartbeats that the member answered.
+    /// The last round of heartbeats that the member responded to.
     var round: UInt64 = 0
     var isVoter = false
     var isOutgoing = false
@@ -50,9 +50,9 @@ struct Progress: Sendable {
         inflight.reset()
     }
 
-    /// Takes an accepted append into account. False if it says nothing new.
+    /// Records an accepted append. Returns false if it has no new information.
     mutating func accepted(_ index: UInt64, base: UInt64) -> Bool {
-        let isNews = index > match
+        let hasAdvanced = index > match
         match = max(match, index)
         next = max(next, match + 1)
         switch state {
@@ -64,6 +64,6 @@ struct Progress: Sendable {
         case .snapshot:
             if match >= base { replicate() }
         }
-        return isNews
+        return hasAdvanced
     }
 }

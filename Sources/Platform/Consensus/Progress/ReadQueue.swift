@@ -1,7 +1,7 @@
-/// Reads on their way through ReadIndex (thesis, 6.4).
+/// The reads that are in the ReadIndex protocol (thesis, 6.4).
 ///
-/// A round of heartbeats confirms that this replica leads; it serves every read that came before it was sent. Its
-/// number is never used again: whoever answers a round has followed this leader after the round began.
+/// A round of heartbeats confirms that this replica leads, and serves every read that arrived before it was sent. Round
+/// numbers are never reused, so a response proves that the member followed this leader after the round began.
 struct ReadQueue: Sendable {
     private struct Round: Sendable {
         let number: UInt64
@@ -23,7 +23,7 @@ struct ReadQueue: Sendable {
         count += 1
     }
 
-    /// Begins a round for the reads that wait. Without any it only takes a new number, for a repetition.
+    /// Starts a round for the waiting reads. If there are none, it only takes a new number, to repeat a round.
     mutating func begin(at commit: UInt64) -> UInt64 {
         round += 1
         if !fresh.isEmpty {
@@ -33,7 +33,7 @@ struct ReadQueue: Sendable {
         return round
     }
 
-    /// Takes the reads of all rounds up to one that a quorum has answered.
+    /// Takes the reads of all rounds up to one that a quorum has confirmed.
     mutating func finish(through confirmed: UInt64) -> [ReadIndex] {
         var finished: [ReadIndex] = []
         var done = 0
@@ -46,7 +46,7 @@ struct ReadQueue: Sendable {
         return finished
     }
 
-    /// Takes every read that waits for a round at once, where no other voter needs to be asked.
+    /// Takes all waiting reads at once, for a group with no other voter.
     mutating func takeFresh(at commit: UInt64) -> [ReadIndex] {
         let taken = fresh.map { ReadIndex(id: $0, index: commit) }
         fresh.removeAll()

@@ -1,7 +1,7 @@
-/// A wish to change who belongs to a group.
+/// A request to change a group's members.
 ///
-/// One voter more or less takes effect at once (thesis, 4.1); anything else goes through a joint configuration that the
-/// leader leaves by itself (thesis, 4.3).
+/// Adding or removing one voter takes effect at once (thesis, 4.1). Any larger change goes through a joint
+/// configuration, which the leader leaves automatically (thesis, 4.3).
 public struct ConfigurationChange: Hashable, Sendable {
     /// One step of a change; later steps see the result of earlier ones.
     public enum Step: Hashable, Sendable {
@@ -30,17 +30,17 @@ public enum ConfigurationError: Error, Hashable, Sendable {
     case notReady
     /// An earlier change is not committed or its joint configuration not left; try again when it is.
     case pending(index: UInt64)
-    /// The change names another configuration than the one in force; read it and decide again.
+    /// The change was based on a configuration other than the current one. Read that and decide again.
     case stale(current: UInt64)
     /// The group carries out a later decision already; read that one.
     case outdated(current: UInt64)
-    /// Leadership is being handed over; ask the new leader.
+    /// A leadership transfer is in progress; ask the new leader.
     case transferring(to: ReplicaID)
     /// The change would leave no voter.
     case noVoters
     /// The change would name more than ``GroupConfiguration/memberLimit`` members.
     case tooManyMembers
-    /// The change has no effect, and its decision is known.
+    /// The change has no effect, and its decision is already recorded.
     case nothingToChange
 }
 

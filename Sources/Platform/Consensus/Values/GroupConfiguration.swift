@@ -1,6 +1,6 @@
 public import Primitives
 
-/// Who belongs to a group, and whose agreement counts (Raft paper, 6; thesis, 4.2.1 and 4.3).
+/// A group's members, and which of them vote (Raft paper, 6; thesis, 4.2.1 and 4.3).
 ///
 /// All lists are in ascending order without repetition. While `outgoing` is not empty the configuration is joint: a
 /// decision needs a majority of `voters` and one of `outgoing`. Learners receive the log and decide nothing.
@@ -13,14 +13,13 @@ public struct GroupConfiguration: Hashable, Sendable, CustomStringConvertible {
     public let learnersNext: [ReplicaID]
     /// The leader leaves the joint configuration by itself as soon as it is committed.
     public let autoLeave: Bool
-    /// The number of the decision that this configuration carries out, of whoever decides who belongs to the group; 0 for
-    /// a founding configuration. It never falls along the log, so that what was decided earlier cannot undo what was
-    /// decided later.
+    /// The number of the external placement decision that this configuration carries out; 0 for a founding
+    /// configuration. It never decreases along the log, so an older decision cannot undo a newer one.
     public let decision: UInt64
 
     /// The most members that a configuration may name.
     public static let memberLimit = 64
-    /// The configuration of a replica that has not heard of its group yet.
+    /// The configuration of a replica that has not learned its group's members yet.
     public static let nobody = GroupConfiguration(voters: [])
 
     public init(voters: [ReplicaID], learners: [ReplicaID] = [], decision: UInt64 = 0) {
@@ -43,10 +42,10 @@ public struct GroupConfiguration: Hashable, Sendable, CustomStringConvertible {
 
     public var isJoint: Bool { !outgoing.isEmpty }
 
-    /// Everybody who receives the log, in ascending order.
+    /// All replicas that receive the log, in ascending order.
     public var members: [ReplicaID] { Self.ordered(voters + outgoing + learners) }
 
-    /// Everybody with a vote, in ascending order.
+    /// All replicas that vote, in ascending order.
     public var electors: [ReplicaID] { isJoint ? Self.ordered(voters + outgoing) : voters }
 
     public func isVoter(_ replica: ReplicaID) -> Bool { voters.contains(replica) || outgoing.contains(replica) }
@@ -64,7 +63,7 @@ public struct GroupConfiguration: Hashable, Sendable, CustomStringConvertible {
         return majority(voters) && (outgoing.isEmpty || majority(outgoing))
     }
 
-    /// What follows a joint configuration.
+    /// The configuration that follows this joint one.
     package var left: GroupConfiguration {
         GroupConfiguration(voters: voters, learners: learners + learnersNext, decision: decision)
     }

@@ -1,6 +1,6 @@
 public import Primitives
 
-/// What a replica must know after a restart beside its log (Raft paper, figure 2, "persistent state").
+/// The state that a replica must store in addition to its log (Raft paper, figure 2, "persistent state").
 public struct HardState: Hashable, Sendable, WireValue {
     public let term: UInt64
     /// Whom this replica voted for in `term`.

@@ -17,7 +17,7 @@ public struct LogEntry: Hashable, Sendable, WireValue {
     public let kind: Kind
     public let payload: [UInt8]
 
-    /// What an entry counts beside its payload where sizes are limited.
+    /// The bytes that an entry counts against size limits in addition to its payload.
     public static let overheadBytes = 32
 
     public init(index: UInt64, term: UInt64, kind: Kind = .normal, payload: [UInt8] = []) {

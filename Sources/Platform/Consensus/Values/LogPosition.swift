@@ -1,15 +1,14 @@
 public import Primitives
 
-/// A place in a log: the index and the term of the entry there.
+/// A position in a log: the index and the term of the entry there.
 ///
 /// Ordered as the election restriction orders logs: by term, then by index (Raft paper, 5.4.1).
 public struct LogPosition: Hashable, Comparable, Sendable, WireValue, CustomStringConvertible {
-    /// Counts from 1; 0 is the place before the first entry.
+    /// Counts from 1; 0 is the position before the first entry.
     public let index: UInt64
     public let term: UInt64
 
-    /// Indexes and terms above this come from no replica; messages that carry them are dropped, so sums cannot
-    /// overflow.
+    /// No correct replica uses a higher index or term. Messages with one are dropped, so that sums cannot overflow.
     public static let largestNumber: UInt64 = 1 << 60
 
     public static let zero = LogPosition(index: 0, term: 0)

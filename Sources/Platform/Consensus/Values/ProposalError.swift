@@ -4,7 +4,7 @@ public enum ProposalError: Error, Hashable, Sendable {
     case notLeader(leaderHint: ReplicaID?)
     /// The uncommitted tail has reached ``RaftSettings/uncommittedBytes``; try again when some of it is committed.
     case overloaded
-    /// Leadership is being handed over; ask that replica, or this one again after ``RaftSettings/transferTicks``.
+    /// A leadership transfer is in progress. Ask that replica, or this one again after ``RaftSettings/transferTicks``.
     case transferring(to: ReplicaID)
     /// The payload exceeds ``RaftSettings/entryBytes``; do not retry.
     case tooLarge(limit: Int)
@@ -16,8 +16,8 @@ public enum TransferError: Error, Hashable, Sendable {
     case notLeader(leaderHint: ReplicaID?)
     /// Only another voter of the configuration in force can lead.
     case notVoter
-    /// Another transfer is under way.
+    /// Another transfer is in progress.
     case transferring(to: ReplicaID)
-    /// The target lags by more than ``RaftSettings/transferLag``, or has not been heard of for an election timeout.
+    /// The target lags by more than ``RaftSettings/transferLag``, or has not responded for an election timeout.
     case lagging(entries: UInt64)
 }

@@ -1,17 +1,17 @@
 /// The times and limits of a group. Times are in ticks; the driver decides how long a tick is.
 public struct RaftSettings: Hashable, Sendable {
-    /// A follower that hears nothing of a leader for so long (and its jitter) campaigns; a leader that hears nothing of
-    /// a quorum for so long steps down.
+    /// A follower campaigns after this long, plus jitter, without a message from a leader. A leader steps down after
+    /// this long without responses from a quorum.
     public var electionTicks = 20
     /// Each wait for a leader is longer by a random number of ticks up to this one (Raft paper, 5.2).
     public var electionJitterTicks = 10
     public var heartbeatTicks = 2
-    /// The driver vouches for leaders and followers of idle groups (``RaftGroup/vouch(leader:term:)``), so that a
-    /// leader sends a heartbeat only where a follower lags, must learn the commit index, or has to confirm a read.
+    /// Whether the driver's beats cover idle groups (``RaftGroup/vouch(leader:term:)``). A leader then sends a
+    /// heartbeat only to a follower that lags, must learn the commit index, or must confirm a read.
     public var heartbeatsByDriver = false
-    /// Append messages under way to one follower.
+    /// The maximum number of append messages in flight to one follower.
     public var inflightMessages = 256
-    /// Bytes of entries under way to one follower; one message may exceed it.
+    /// Bytes of entries in flight to one follower; one message may exceed it.
     public var inflightBytes = 1 << 20
     /// Bytes of entries in one append message; one entry may exceed it.
     public var messageBytes = 64 << 10
@@ -29,12 +29,12 @@ public struct RaftSettings: Hashable, Sendable {
     public var transferLag: UInt64 = 128
     /// Reads waiting for a round or for the first commit of a term.
     public var pendingReads = 16_384
-    /// Entries kept in memory behind a snapshot for followers that are a little slow.
+    /// The entries retained in memory although a snapshot covers them, for followers that lag slightly.
     public var trailingEntries: UInt64 = 1_024
 
     public init() {}
 
-    /// - Throws: ``RestoreError/settings(_:)`` naming the first field that makes no sense.
+    /// - Throws: ``RestoreError/settings(_:)`` naming the first field that is invalid.
     func validate() throws(RestoreError) {
         guard heartbeatTicks >= 1 else { throw .settings("heartbeatTicks must be at least 1") }
         guard electionTicks > heartbeatTicks else { throw .settings("electionTicks must exceed heartbeatTicks") }

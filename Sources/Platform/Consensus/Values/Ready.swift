@@ -1,10 +1,10 @@
-/// A write to stable storage, to be carried out in the order of tokens.
+/// A write to stable storage. Writes must be carried out in token order.
 ///
-/// In this order: if `snapshot` is there, entries up to its index are gone and the log starts behind it; entries from
-/// `truncateFrom` on are gone; `entries` are appended; `hardState` replaces the one before. Entries that were cut off
-/// are known not to be executed, unless they come again.
+/// Its parts apply in this order. If `snapshot` is set, the entries up to its index are dropped and the log starts
+/// after it. The entries from `truncateFrom` on are dropped. `entries` are appended. `hardState` replaces the previous
+/// one. Truncated entries are known not to be executed, unless they are appended again.
 public struct StorageWrite: Hashable, Sendable {
-    /// Given back with ``RaftGroup/persisted(_:)``; ascending.
+    /// The token to pass to ``RaftGroup/persisted(_:)``. Tokens ascend.
     public let token: WriteToken
     public let hardState: HardState?
     public let snapshot: SnapshotMark?
@@ -12,18 +12,18 @@ public struct StorageWrite: Hashable, Sendable {
     public let entries: [LogEntry]
 }
 
-/// Names a write of one ``RaftGroup`` value.
+/// Identifies a write of one ``RaftGroup`` value.
 public struct WriteToken: Hashable, Comparable, Sendable, CustomStringConvertible {
     let number: UInt64
 
-    /// Of a write that is nobody's; no group waits for it.
+    /// The token of a write that no group waits for.
     public static let nothing = WriteToken(number: 0)
 
     public static func < (left: WriteToken, right: WriteToken) -> Bool { left.number < right.number }
     public var description: String { "w\(number)" }
 }
 
-/// The part that a replica plays (Raft paper, 5.1; thesis, 9.6 for the pre-candidate).
+/// A replica's role (Raft paper, 5.1; thesis, 9.6 for the pre-candidate).
 public enum RaftRole: String, Sendable {
     case follower, preCandidate, candidate, leader
 }
@@ -48,22 +48,23 @@ public struct SnapshotOrder: Hashable, Sendable {
     public let mark: SnapshotMark
 }
 
-/// A thing that correct replicas never do; the driver stops the group and reports it.
+/// Something that correct replicas never do. The driver stops the group and reports it.
 public enum InvariantViolation: Hashable, Sendable {
     /// Another replica leads in the term in which this one leads (Raft paper, 5.2).
     case secondLeader(ReplicaID, term: UInt64)
 }
 
-/// Everything that a group wants done.
+/// All pending output of a group.
 ///
-/// The messages may go before the write is carried out: what promises something durable is held back inside until then.
+/// The messages may be sent before the write is carried out. The group itself holds back the messages that depend on a
+/// durable write.
 public struct Ready: Sendable {
     public var write: StorageWrite?
     public var messages: [RaftMessage]
     /// To be applied in order, each exactly once in the life of this value; then call ``RaftGroup/applied(upTo:)``.
     /// They are committed, but this replica's own copy may still be on its way to the disk.
     public var committed: [LogEntry]
-    /// There when it changed.
+    /// Set only if it has changed.
     public var softState: SoftState?
     public var readIndexes: [ReadIndex]
     /// Reads that this replica cannot serve; ask the leader.

@@ -1,41 +1,43 @@
-/// What recovery says about a replica's log.
+/// The state of a replica's log after recovery.
 ///
-/// The term and the vote are intact, unless ``Restored/isTermLost`` says otherwise.
+/// The term and the vote are intact, unless ``Restored/isTermLost`` is set.
 public enum ReplicaCondition: Hashable, Sendable {
-    /// A commit hint beyond the end of the log contradicts this; the tail is then taken for uncertain.
+    /// If the stored commit index is beyond the end of the log, the tail is treated as uncertain instead.
     case intact
     /// The tail is damaged: entries that this replica may have acknowledged are gone.
     ///
-    /// It does not campaign. It votes for a log that reaches the last lost record (its header was readable) or, if that
-    /// place is unknown, one with an entry of a later term than its own at the restart: whoever led that term had all
-    /// that was committed before. It is intact again once its own log gets so far. Three or more voters do without its
-    /// vote. Two cannot, if the place is unknown: that the other one agrees proves nothing, since the lost entries may
-    /// have brought a third.
+    /// The replica does not campaign. It votes only for a log that reaches the last lost record, if that record's
+    /// header was readable. If the position is unknown, it votes only for a log with an entry of a later term than its
+    /// own at the restart, because that term's leader had everything committed before. It is intact again once its own
+    /// log gets that far. Three or more voters can do without its vote. Two cannot if the position is unknown: the
+    /// other voter's agreement proves nothing, because the lost entries may have added a third.
     ///
-    /// What is left of the log may be older than the configuration, so this core never concludes that a replica is the
-    /// only voter. Where that is known from elsewhere (replication factor 1), recovery truncates, lowers the commit
-    /// hint to the end of the log, reports it, and calls the result intact.
+    /// The remaining log may predate the current configuration, so this core never concludes that a replica is the only
+    /// voter. If that is known from elsewhere (replication factor 1), recovery truncates the log, lowers the stored
+    /// commit index to its end, reports that, and treats the result as intact.
     case tailUncertain(lost: LogPosition?)
-    /// There is a hole in the log; the restored entries end before it, and the log once reached `through`.
+    /// The log has a gap. The restored entries end before it, and the log once reached `through`.
     ///
-    /// No vote, no campaign, and nothing acknowledged beyond the hole, until the log reaches `through` again (if
-    /// unknown: an entry of a later term than at the restart).
+    /// The replica does not vote, campaign or acknowledge anything beyond the gap until its log reaches `through`
+    /// again. If that is unknown, it needs an entry of a later term than its own at the restart.
     case repairing(through: LogPosition?)
 }
 
-/// What a replica starts from.
+/// The state from which a replica starts.
 public struct Restored: Sendable {
     public var hardState: HardState
     public var snapshot: SnapshotMark
-    /// Consecutive, from the entry behind the snapshot on.
+    /// The consecutive entries after the snapshot.
     public var entries: [LogEntry]
-    /// The application has applied so much; entries up to it are not handed out again. The snapshot's index or more.
+    /// The last index that the application has applied, which is at least the snapshot's. Entries up to it are not
+    /// delivered again.
     public var applied: UInt64
     public var condition: ReplicaCondition
-    /// Term and vote may have been later ones than ``hardState`` says. Goes with ``ReplicaCondition/repairing(through:)``.
+    /// Whether the term and vote may have been later than those in ``hardState``. Used with
+    /// ``ReplicaCondition/repairing(through:)``.
     public var isTermLost: Bool
-    /// The only other replica of the group, as far as that is known from elsewhere, when the two share one vote: if the log
-    /// here is damaged, the other may hold what is lost.
+    /// The group's only other replica, if the driver knows that the two share one vote. If this log is damaged, that
+    /// replica may have the lost entries.
     public var witness: ReplicaID?
 
     public init(
@@ -51,14 +53,14 @@ public struct Restored: Sendable {
         self.witness = witness
     }
 
-    /// The hard state with the snapshot's term, if that is later: a snapshot from a peer may have been stored before
-    /// the term that it brought, and nobody can have been voted for in a term that was never stored.
+    /// The hard state, with the snapshot's term if that is later. A peer's snapshot may have been stored before its
+    /// term was, and no vote can have been cast in a term that was never stored.
     var effectiveHardState: HardState {
         hardState.term >= snapshot.term
             ? hardState : HardState(term: snapshot.term, vote: nil, commit: hardState.commit)
     }
 
-    /// Whether this is a log that a replica can have written.
+    /// Throws unless a replica could have written this log.
     func validate() throws(RestoreError) {
         var previous = snapshot.position
         guard previous.isPlausible, hardState.term <= LogPosition.largestNumber else {
@@ -78,11 +80,11 @@ public struct Restored: Sendable {
     }
 }
 
-/// Why a replica cannot start. Nothing has been changed; the data directory wants an operator's look.
+/// Why a replica cannot start. Nothing has been changed; an operator must inspect the data directory.
 public enum RestoreError: Error, Hashable, Sendable {
-    /// A setting makes no sense.
+    /// A setting is invalid.
     case settings(String)
-    /// What was restored is no log of a replica.
+    /// The restored data is not a valid log.
     case log(String)
     /// The payload of the configuration entry at this index cannot be decoded.
     case configuration(index: UInt64)

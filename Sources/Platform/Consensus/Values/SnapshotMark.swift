@@ -1,17 +1,18 @@
 public import Primitives
 
-/// What Raft must know of a snapshot: the last entry that it covers and the configuration there (Raft paper, 7).
+/// A snapshot's metadata: the last entry that it covers, and the configuration at that entry (Raft paper, 7).
 ///
-/// The bytes of the snapshot are the driver's business. A new group starts from a mark at index 0 that carries its
-/// first configuration; a replica that joins later starts from ``SnapshotMark/nothing``.
+/// The driver handles the snapshot's bytes. A new group starts from a mark at index 0 that carries its first
+/// configuration; a replica that joins later starts from ``SnapshotMark/nothing``.
 public struct SnapshotMark: Hashable, Sendable, WireValue, CustomStringConvertible {
     public let index: UInt64
     public let term: UInt64
     public let configuration: GroupConfiguration
-    /// The index of the entry that brought `configuration`: what the next change has to name as replaced.
+    /// The index of the entry that introduced `configuration`. The next change must name it as the one that it
+    /// replaces.
     public let configurationIndex: UInt64
 
-    /// The start of a replica that knows nothing yet: it belongs to no configuration and campaigns for nothing.
+    /// The mark of a replica that knows nothing yet. It has no configuration, and does not campaign.
     public static let nothing = SnapshotMark(index: 0, term: 0, configuration: .nobody, configurationIndex: 0)
 
     public init(index: UInt64, term: UInt64, configuration: GroupConfiguration, configurationIndex: UInt64) {
@@ -21,7 +22,7 @@ public struct SnapshotMark: Hashable, Sendable, WireValue, CustomStringConvertib
         self.configurationIndex = configurationIndex
     }
 
-    /// The start of every first replica of a new group.
+    /// The mark of the founding replicas of a new group.
     public init(founding configuration: GroupConfiguration) {
         self.init(index: 0, term: 0, configuration: configuration, configurationIndex: 0)
     }

@@ -1,7 +1,7 @@
 internal import Primitives
 
-/// News that travels on the back of other messages, each piece a limited number of times (SWIM, section 4.1). Of a
-/// member only the newest word is kept; of a suspicion one for each accuser.
+/// The updates to piggyback on other messages, each a limited number of times (SWIM, section 4.1). Only the newest
+/// update about a member is retained, except that a suspicion has one for each accuser.
 struct Dissemination: Sendable {
     private struct Item: Sendable {
         let news: MemberNews
@@ -28,20 +28,20 @@ struct Dissemination: Sendable {
         return accuser == other
     }
 
-    /// The least sent news that fits, and of these the newest.
+    /// Takes the updates that fit, preferring those that were sent least often, and then the newest.
     /// - Parameters:
-    ///   - first: members whose news go before all others.
-    ///   - limit: how often each piece is sent.
+    ///   - first: a member whose updates precede all others.
+    ///   - limit: how many times each update is sent.
     mutating func take(bytes: Int, limit: Int, first: NodeID? = nil) -> [MemberNews] {
         var taken: [MemberNews] = []
-        var room = bytes
+        var remainingBytes = bytes
         let order = items.indices.sorted { left, right in
             let isFirst = (items[left].news.member == first, items[right].news.member == first)
             if isFirst.0 != isFirst.1 { return isFirst.0 }
             return (items[left].sent, right) < (items[right].sent, left)
         }
-        for index in order where items[index].size <= room && taken.count < GossipMessage.newsLimit {
-            room -= items[index].size
+        for index in order where items[index].size <= remainingBytes && taken.count < GossipMessage.newsLimit {
+            remainingBytes -= items[index].size
             items[index].sent += 1
             taken.append(items[index].news)
         }

@@ -1,7 +1,7 @@
 internal import Primitives
 
-/// How well this node itself is, by how often it fails to do its part in time (Lifeguard, section IV-A): 0 is well. A
-/// node that is unwell gives others more time before it accuses them.
+/// The local health score, which rises when this node misses its own deadlines (Lifeguard, section IV-A). 0 is healthy.
+/// An unhealthy node gives others more time before it suspects them.
 struct LocalHealth: Sendable, Hashable {
     private(set) var score = 0
     let maximum: Int

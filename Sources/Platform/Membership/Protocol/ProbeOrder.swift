@@ -1,11 +1,11 @@
 internal import Primitives
 
-/// Whom to probe next: everybody once in each round, in an order that is shuffled anew for each (SWIM, section 4.3).
+/// The order of probes: each member once in each round, reshuffled for every round (SWIM, section 4.3).
 struct ProbeOrder: Sendable {
     private var order: [NodeID] = []
     private var next = 0
 
-    /// A new member comes at a random place of the round.
+    /// Inserts a new member at a random position in the round.
     mutating func insert(_ member: NodeID, random: inout SeededRandom) {
         let place = Int(random.pick(0...Int64(order.count)))
         order.insert(member, at: place)
@@ -18,7 +18,7 @@ struct ProbeOrder: Sendable {
         if place < next { next -= 1 }
     }
 
-    mutating func takeNext(random: inout SeededRandom, where isMeant: (NodeID) -> Bool) -> NodeID? {
+    mutating func takeNext(random: inout SeededRandom, where isEligible: (NodeID) -> Bool) -> NodeID? {
         for _ in order.indices {
             if next >= order.count {
                 next = 0
@@ -26,7 +26,7 @@ struct ProbeOrder: Sendable {
             }
             let member = order[next]
             next += 1
-            if isMeant(member) { return member }
+            if isEligible(member) { return member }
         }
         return nil
     }

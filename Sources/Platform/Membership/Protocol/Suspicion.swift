@@ -1,23 +1,23 @@
 internal import Primitives
 
-/// The time that a suspected member has to refute: long at first, shorter with each other node that accuses it too
-/// (Lifeguard, section IV-B).
+/// The time that a suspected member has to refute the suspicion. It starts long, and shortens with each other node that
+/// also suspects the member (Lifeguard, section IV-B).
 struct Suspicion: Sendable, Hashable {
-    /// Of the way from the longest to the shortest time, in thousandths, after so many confirmations of those needed:
-    /// `log(confirmations + 1) / log(needed + 1)`.
+    /// The progress from the longest to the shortest timeout, in thousandths, indexed by the confirmations needed and
+    /// received: `log(confirmations + 1) / log(needed + 1)`.
     private static let progress: [[Int64]] = [[1_000], [0, 1_000], [0, 631, 1_000]]
 
     private var began: Instant
-    /// Who accuses it, in the order of their words; the first one began it.
+    /// The nodes that suspect the member, in order of arrival. The first one started the suspicion.
     private(set) var accusers: [NodeID]
-    /// Accusers beyond the first that count.
+    /// The number of accusers after the first that shorten the timeout.
     let needed: Int
     let shortest: TimeSpan
     let longest: TimeSpan
-    /// That enough others say the same as this node was told already.
+    /// Whether the confirmation has already been reported to this node.
     var isConfirmed = false
 
-    /// - Parameter members: how many take part, the suspect and this node included.
+    /// - Parameter members: the number of active members, including the suspect and this node.
     init(by accuser: NodeID, members: Int, settings: SwimSettings, at now: Instant) {
         began = now
         accusers = [accuser]
@@ -32,8 +32,8 @@ struct Suspicion: Sendable, Hashable {
         return began + TimeSpan(microseconds: longest.microseconds - saved)
     }
 
-    /// - Parameter own: this node, whose own word counts however many others have spoken before.
-    /// - Returns: whether the word is news that others should hear.
+    /// - Parameter own: this node, whose accusation is recorded however many others came first.
+    /// - Returns: whether the accusation is new, and must be gossiped.
     mutating func confirm(by accuser: NodeID, own: NodeID) -> Bool {
         guard accusers.count < needed + 1 || accuser == own, !accusers.contains(accuser) else { return false }
         accusers.append(accuser)
@@ -43,6 +43,6 @@ struct Suspicion: Sendable, Hashable {
     /// Whether this node and enough others accuse it.
     func isConfirmed(for node: NodeID) -> Bool { accusers.contains(node) && accusers.count > needed }
 
-    /// This node stood still for a while, in which no refutation could come in.
+    /// Extends the deadline by a time in which this node was paused, and could not receive a refutation.
     mutating func prolong(by span: TimeSpan) { began = began + span }
 }

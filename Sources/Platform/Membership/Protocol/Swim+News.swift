@@ -1,8 +1,8 @@
 public import Primitives
 
-/// Messages, and what their news change in the view (SWIM, section 4.2: which word overrides which).
+/// Handling messages, and applying their updates to the view (SWIM, section 4.2, defines which update overrides which).
 extension Swim {
-    /// A message of an authenticated peer.
+    /// Handles a message from an authenticated peer.
     public mutating func receive(_ message: GossipMessage, from peer: NodeID, at now: Instant) {
         guard peer != id else { return }
         for word in message.news { apply(word, at: now) }
@@ -36,7 +36,8 @@ extension Swim {
 
     private mutating func merge(_ known: [MemberNews], from peer: NodeID, at now: Instant) {
         for var word in known {
-            // Who was away may hold somebody for dead who is not: that one gets time to refute.
+            // A peer that was cut off may wrongly believe a member to be dead. Treat that as a suspicion, which can be
+            // refuted.
             if case .dead = word.word, word.member != id { word.word = .suspect(by: peer) }
             apply(word, at: now)
         }
@@ -44,8 +45,9 @@ extension Swim {
 
     mutating func apply(_ word: MemberNews, at now: Instant) {
         guard isPlausible(word) else { return }
-        if word.member == id { return hearOfOneself(word) }
-        // Who was taken out while it ran must still be able to die here, or it would be probed for ever.
+        if word.member == id { return applyToSelf(word) }
+        // Accept updates about a member that was removed while it ran. It must be able to die, or it would be probed
+        // for ever.
         guard admitted?.contains(word.member) != false || members[word.member]?.status.takesPart == true else { return }
         switch word.word {
         case .alive(let metadata): alive(word, metadata, at: now)
@@ -54,14 +56,14 @@ extension Swim {
         }
     }
 
-    /// Incarnations are times of starts in microseconds, raised by one at a time. One that is decades ahead of what is
-    /// known and of the clock is nobody's, and must not lead to more of its kind.
+    /// An incarnation is a start time in microseconds, later raised in steps of one. A value that is decades ahead of
+    /// both the known one and the clock is bogus, and must not spread.
     private func isPlausible(_ word: MemberNews) -> Bool {
         let known = word.member == id ? incarnation : members[word.member]?.incarnation ?? 0
         return word.incarnation <= max(known, UInt64(clamping: lastTick.microseconds)) + Self.incarnationLeap
     }
 
-    private mutating func hearOfOneself(_ word: MemberNews) {
+    private mutating func applyToSelf(_ word: MemberNews) {
         guard !isLeaving else { return }
         switch word.word {
         case .alive: if word.incarnation > incarnation { raise(above: word.incarnation) }
@@ -105,8 +107,8 @@ extension Swim {
         tell(word)
     }
 
-    /// Somebody still takes a member for alive in an incarnation that is accused here: the accusation has to reach that
-    /// member, or it could never refute it (memberlist, issue 311).
+    /// Gossips an accusation again, because another node still reports the accused incarnation as alive. The accusation
+    /// must reach the member, or it could never refute it (memberlist, issue 311).
     private mutating func repeatAccusation(of member: Member) {
         let word: MemberNews.Word
         switch member.status {
@@ -139,10 +141,10 @@ extension Swim {
             tell(word)
         }
         noteConfirmed(member.id)
-        seeForOneself(member.id, at: now)
+        probeAccused(member.id, at: now)
     }
 
-    /// Says once that a suspicion is confirmed, in a moment in which this node is well: the hint is worth nothing before.
+    /// Reports a confirmed suspicion once, and only while this node is healthy. Otherwise the hint would be worthless.
     mutating func noteConfirmed(_ target: NodeID) {
         guard health.score == 0, let member = members[target], suspicions[target]?.isConfirmed == false,
             suspicions[target]?.isConfirmed(for: id) == true
@@ -151,8 +153,8 @@ extension Swim {
         note(.confirmed, member)
     }
 
-    /// A few members look for themselves at once whom somebody accuses: that confirms or clears it sooner.
-    private mutating func seeForOneself(_ target: NodeID, at now: Instant) {
+    /// A few members probe an accused member at once, which confirms or clears the suspicion sooner.
+    private mutating func probeAccused(_ target: NodeID, at now: Instant) {
         guard settings.isLifeguard, suspicions[target]?.accusers.contains(id) == false,
             !probes.values.contains(where: { $0.target == target })
         else { return }
@@ -175,7 +177,7 @@ extension Swim {
         tell(word)
     }
 
-    /// Those who have been away for long are forgotten.
+    /// Drops the members that have long been dead or gone.
     mutating func forget(_ now: Instant) {
         for member in others where !member.status.takesPart && now - member.since >= settings.forgetAfter {
             members[member.id] = nil

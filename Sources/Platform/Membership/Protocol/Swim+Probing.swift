@@ -1,6 +1,6 @@
 internal import Primitives
 
-/// Failure detection: direct probes, probes by way of others, and what a failed one means.
+/// Failure detection: direct probes, indirect probes through helpers, and handling failed probes.
 extension Swim {
     mutating func probe(_ target: NodeID, at now: Instant) {
         counters.probes += 1
@@ -37,14 +37,14 @@ extension Swim {
     private mutating func failed(_ probe: Probe, at now: Instant) {
         counters.failedProbes += 1
         if settings.isLifeguard {
-            // Helpers that say nothing at all are a sign that this node is the one that hears nobody.
+            // Helpers that send not even a nack suggest that the fault is in this node.
             let asked = probe.asked ?? 0
             health.worsen(by: asked > 0 ? asked - probe.nacks : links.contains(probe.target) ? 1 : 0)
         }
         accuse(probe.target, at: now)
     }
 
-    /// This node itself has no answer from a member.
+    /// Suspects a member that has not responded to this node.
     mutating func accuse(_ target: NodeID, at now: Instant) {
         guard let member = members[target], member.status.takesPart else { return }
         if suspicions[target]?.accusers.contains(id) != true { counters.suspicions += 1 }
@@ -69,14 +69,14 @@ extension Swim {
         failEarly(number, at: now)
     }
 
-    /// Without a connection, and when nobody else has an answer either, there is nothing to wait for.
+    /// Fails a probe early if the target has no link and all helpers have sent a nack.
     private mutating func failEarly(_ number: UInt64, at now: Instant) {
         guard let probe = probes[number], probe.nacks == probe.asked, !links.contains(probe.target) else { return }
         probes[number] = nil
         failed(probe, at: now)
     }
 
-    /// Somebody has no answer from `target` and asks this node to try.
+    /// Probes `target` on behalf of a node that got no response from it.
     mutating func relay(_ number: UInt64, to target: NodeID, for requester: NodeID, at now: Instant) {
         guard links.contains(target), relays.count < Self.relaysLimit else {
             if settings.isLifeguard { send(GossipMessage(.nack(number: number)), to: requester) }
@@ -98,7 +98,7 @@ extension Swim {
         }
     }
 
-    /// A connection that broke and does not come back is looked into at once: others may still have theirs.
+    /// Probes the peers whose links have broken and not come back, since other nodes may still reach them.
     mutating func lookAtLost(_ now: Instant) {
         for peer in lost.keys.sorted() {
             guard let since = lost[peer], now - since >= health.scaled(settings.grace) else { continue }

@@ -1,22 +1,23 @@
 public import Primitives
 
-/// The membership of one node: SWIM (Das, Gupta and Motivala, DSN 2002) with Lifeguard (Dadgar, Phillips and Currey,
-/// 2017), as a value. It takes the time, links and messages, and collects what is to be sent and what changed.
+/// One node's membership protocol, as a value: SWIM (Das, Gupta and Motivala, DSN 2002) with Lifeguard (Dadgar,
+/// Phillips and Currey, 2017). It takes the time, link changes and messages, and collects messages to send and changes
+/// of its view.
 ///
-/// What it says is a hint. Nobody may start, stop or remove anything because of it alone (architecture, section 2).
+/// Its output is only a hint. Nothing may be started, stopped or removed because of it alone (decision 0012).
 ///
-/// Invariants: a member's incarnation never falls here; only a member raises its own; this node is never dead in its
-/// own view; a suspicion ends by a refutation or at its deadline.
+/// Invariants: a member's incarnation never decreases in this view, and only the member itself raises it; this node is
+/// never dead in its own view; a suspicion ends by a refutation or at its deadline.
 public struct Swim: Sendable {
-    /// How far a word's incarnation may be ahead of what is known and of the clock: decades, in microseconds.
+    /// How far an update's incarnation may be ahead of the known one and of the clock: decades, in microseconds.
     static let incarnationLeap: UInt64 = 1 << 50
-    /// Probes for others at a time.
+    /// The maximum number of concurrent probes for other nodes.
     static let relaysLimit = 64
 
-    /// Between two exchanges with somebody who has a link here and is not known to live.
+    /// The interval between full syncs with linked peers that are not known to be alive.
     private static let recallInterval = TimeSpan.seconds(2)
 
-    /// What is to be done after an input.
+    /// The outputs of an input.
     public struct Effects: Sendable {
         public var messages: [(to: NodeID, GossipMessage)] = []
         public var changes: [MemberChange] = []
@@ -24,18 +25,18 @@ public struct Swim: Sendable {
         public init() {}
     }
 
-    /// What happened since the start.
+    /// Counters since the start.
     public struct Counters: Sendable, Hashable {
         public var probes: UInt64 = 0
         public var failedProbes: UInt64 = 0
         /// This node's own accusations.
         public var suspicions: UInt64 = 0
-        /// Suspicions of others that they refuted.
+        /// Suspicions of other nodes that those nodes refuted.
         public var refuted: UInt64 = 0
         /// Suspicions of this node, which it refuted.
         public var refutations: UInt64 = 0
         public var deaths: UInt64 = 0
-        /// Times for which this node stood still.
+        /// How often this node's process was paused.
         public var pauses: UInt64 = 0
     }
 
@@ -47,7 +48,7 @@ public struct Swim: Sendable {
         var nacks = 0
     }
 
-    /// A probe for somebody else.
+    /// A probe on behalf of another node.
     struct Relay: Sendable {
         let requester: NodeID
         let number: UInt64
@@ -60,9 +61,9 @@ public struct Swim: Sendable {
     public private(set) var incarnation: UInt64
     public private(set) var metadata: MemberMetadata
     public internal(set) var counters = Counters()
-    /// Whom to take as members; nil for everybody. Who is not among them is not taken, whatever anybody says.
+    /// The nodes that may be members, or nil for all. Gossip about any other node does not add it.
     public var admitted: Set<NodeID>?
-    /// A planted defect; the simulator's business alone.
+    /// A planted bug. Only the simulator sets it.
     public var planted: PlantedBug?
     var members: [NodeID: Member] = [:]
     /// The ids of all members, sorted.
@@ -108,33 +109,33 @@ public struct Swim: Sendable {
         lastTick = now
     }
 
-    // MARK: questions
+    // MARK: Queries
 
-    /// Everybody but this node, by id.
+    /// All members except this node, sorted by id.
     public var others: [Member] { roster.compactMap { members[$0] } }
 
     public func member(_ id: NodeID) -> Member? { members[id] }
 
-    /// This node as it tells of itself.
+    /// Returns this node's own member record.
     public func own(at now: Instant) -> Member {
         Member(id: id, incarnation: incarnation, status: isLeaving ? .left : .alive, metadata: metadata, since: now)
     }
 
-    /// 0 when this node keeps its times; its hints count only then.
+    /// The local health score: 0 when this node meets its own deadlines. It gives hints only then.
     public var healthScore: Int { health.score }
 
-    /// How many take part, this node included.
+    /// The number of active members, including this node.
     var participants: Int { members.values.count { $0.status.takesPart } + 1 }
 
-    /// What is to be done; it is not given twice.
+    /// Takes the collected outputs.
     public mutating func takeEffects() -> Effects {
         defer { effects = Effects() }
         return effects
     }
 
-    // MARK: inputs
+    // MARK: Inputs
 
-    /// A connection to a node stands; both sides tell each other everything.
+    /// Handles a new link. The two nodes exchange their full views.
     public mutating func linkUp(_ peer: NodeID, at now: Instant) {
         guard peer != id else { return }
         links.insert(peer)
@@ -147,12 +148,12 @@ public struct Swim: Sendable {
         if members[peer]?.status == .alive { lost[peer] = now }
     }
 
-    /// Members that are taken for alive though no link to them stands.
+    /// The members that count as alive although there is no link to them.
     public var unlinked: Set<NodeID> { Set(members.values.filter { $0.status == .alive }.map(\.id)).subtracting(links) }
 
-    /// Time goes on; called every ``SwimSettings/tick``.
+    /// Advances time. Call it every ``SwimSettings/tick``.
     public mutating func tick(at now: Instant) {
-        noticePause(at: now)
+        detectPause(at: now)
         lastTick = now
         lookAtLost(now)
         lookAtProbes(now)
@@ -176,14 +177,14 @@ public struct Swim: Sendable {
         }
     }
 
-    /// Tells others something new of this node.
+    /// Announces new metadata of this node.
     public mutating func update(_ metadata: MemberMetadata) {
         guard metadata != self.metadata, !isLeaving else { return }
         self.metadata = metadata
         raise(above: incarnation)
     }
 
-    /// Says good-bye to everybody at once. Nothing that is said later of this node is refuted.
+    /// Announces to all linked peers that this node is leaving. It refutes no later accusation.
     public mutating func leave() {
         guard !isLeaving else { return }
         isLeaving = true
@@ -192,19 +193,19 @@ public struct Swim: Sendable {
         for peer in links.sorted() { send(GossipMessage(.gossip, news: [word]), to: peer) }
     }
 
-    // MARK: parts
+    // MARK: Internals
 
     func ownNews() -> MemberNews {
         MemberNews(id, incarnation: incarnation, isLeaving ? .left : .alive(metadata))
     }
 
-    /// Raises this node's incarnation above one that somebody spoke of, and says so.
-    mutating func raise(above spoken: UInt64) {
-        if planted != .sameIncarnation { incarnation = max(incarnation, spoken) + 1 }
+    /// Raises this node's incarnation above one that appeared in gossip, and announces it.
+    mutating func raise(above seen: UInt64) {
+        if planted != .sameIncarnation { incarnation = max(incarnation, seen) + 1 }
         tell(ownNews())
     }
 
-    /// Something that others should hear soon.
+    /// Queues an update, to be gossiped at the next tick.
     mutating func tell(_ word: MemberNews) {
         news.add(word)
         nextGossip = lastTick
@@ -216,7 +217,8 @@ public struct Swim: Sendable {
         effects.changes.append(MemberChange(kind, member))
     }
 
-    /// News for a message. Who is suspected is told so each time, or it could not refute (Lifeguard, section IV-C).
+    /// Takes the updates for a message. A suspected peer always gets its own suspicion, or it could not refute it
+    /// (Lifeguard, section IV-C).
     mutating func takeNews(for peer: NodeID) -> [MemberNews] {
         let first = settings.isLifeguard ? accusation(of: peer) : nil
         var words = news.take(
@@ -232,10 +234,10 @@ public struct Swim: Sendable {
     }
 
     /// Random members with a link.
-    mutating func choose(_ count: Int, where isMeant: (Member) -> Bool) -> [NodeID] {
+    mutating func choose(_ count: Int, where isEligible: (Member) -> Bool) -> [NodeID] {
         var candidates = roster.filter { id in
             guard links.contains(id), let member = members[id] else { return false }
-            return isMeant(member)
+            return isEligible(member)
         }
         let chosen = min(count, candidates.count)
         for place in 0..<chosen {
@@ -253,7 +255,8 @@ public struct Swim: Sendable {
         }
     }
 
-    /// Nobody probes the unknown or the dead: were the exchange at the start of a link lost, they might stay so for ever.
+    /// Syncs with a linked peer that is unknown or dead. Such peers are never probed, so they could stay that way for
+    /// ever if the sync at the start of the link was lost.
     private mutating func recall(at now: Instant) {
         nextRecall = now + Self.recallInterval
         let missing = links.filter { peer in
@@ -264,8 +267,8 @@ public struct Swim: Sendable {
         sync(with: missing.sorted()[Int(random.pick(0...Int64(missing.count - 1)))], wantsAnswer: true)
     }
 
-    /// A node that stood still has heard nobody: that is its own fault, and everybody gets the time back.
-    private mutating func noticePause(at now: Instant) {
+    /// Detects that this node was paused. The missed responses are then its own fault, so all deadlines are extended.
+    private mutating func detectPause(at now: Instant) {
         let late = TimeSpan(microseconds: (now - lastTick).microseconds - settings.tick.microseconds)
         guard settings.isLifeguard, late > settings.probeTimeout else { return }
         counters.pauses += 1

@@ -1,10 +1,10 @@
 public import Primitives
 
-/// A piece of news about a member.
+/// An update about a member.
 public struct MemberNews: Sendable, Hashable {
     public enum Word: Sendable, Hashable {
         case alive(MemberMetadata)
-        /// With the node that has no answer: each one counts once (Lifeguard, section IV-B).
+        /// Names the node that got no response. Each accuser counts once (Lifeguard, section IV-B).
         case suspect(by: NodeID)
         case dead(by: NodeID)
         case left
@@ -21,25 +21,25 @@ public struct MemberNews: Sendable, Hashable {
     }
 }
 
-/// One message of the protocol, with news on its back.
+/// One message of the protocol, with piggybacked updates.
 public struct GossipMessage: Sendable, Hashable {
-    /// Pieces of news in one message.
+    /// The maximum number of updates in one message.
     public static let newsLimit = 256
-    /// Members in one exchange of everything.
+    /// The maximum number of members in a full sync.
     public static let membersLimit = 4_096
 
     public enum Body: Sendable, Hashable {
-        /// Are you there?
+        /// A direct probe.
         case ping(number: UInt64)
-        /// Yes; or, from a helper, the one that you asked about is.
+        /// The response to a probe. From a helper, it means that the target responded.
         case ack(number: UInt64)
-        /// Ask that one for me.
+        /// Asks a helper to probe the target.
         case pingRequest(number: UInt64, target: NodeID)
-        /// I asked and have no answer: it says that the helper itself is well (Lifeguard, section IV-A).
+        /// The helper got no response either. This shows that the helper itself is healthy (Lifeguard, section IV-A).
         case nack(number: UInt64)
-        /// Nothing but the news.
+        /// Carries only updates.
         case gossip
-        /// Everything that the sender knows.
+        /// The sender's full view.
         case sync(members: [MemberNews], wantsAnswer: Bool)
     }
 

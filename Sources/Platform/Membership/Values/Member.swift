@@ -1,20 +1,20 @@
 public import Primitives
 
-/// What a node believes of another one (SWIM, sections 3 and 4.2).
+/// A node's view of another node's status (SWIM, sections 3 and 4.2).
 public enum MemberStatus: UInt8, Sendable, Hashable, CaseIterable {
     case alive = 1
-    /// Somebody had no answer from it; it may still refute that.
+    /// Some node got no response from it. It can still refute the suspicion.
     case suspect = 2
-    /// It did not refute a suspicion in time. A hint like everything here: nothing is removed because of it.
+    /// It did not refute a suspicion in time. Like every status, this is only a hint and removes nothing.
     case dead = 3
-    /// It said that it goes.
+    /// It announced that it is leaving.
     case left = 4
 
-    /// Whether it takes part: is probed, asked for help and told news.
+    /// Whether the member is active: it is probed, used as a helper and sent updates.
     public var takesPart: Bool { self == .alive || self == .suspect }
 }
 
-/// What a node tells of itself. It changes only together with the node's incarnation.
+/// The metadata that a node gossips about itself. It changes only together with the node's incarnation.
 public struct MemberMetadata: Sendable, Hashable {
     /// Longest address, zone and version, in bytes of UTF-8.
     public static let textLimit = 255
@@ -23,13 +23,13 @@ public struct MemberMetadata: Sendable, Hashable {
 
     /// Where other nodes reach it, `host:port`.
     public var address: String
-    /// What fails together with it; empty when there are none.
+    /// The node's failure zone; empty if there are no zones.
     public var zone: String
-    /// Of the program.
+    /// The program's version.
     public var version: String
     /// How busy its loops are, in thousandths.
     public var load: UInt16
-    /// The shards that it leads, as bits, the lowest number first: a hint of whom to ask.
+    /// A bitmap of the shards that it leads, lowest number first. It is a hint for routing.
     public var leads: [UInt8]
 
     public init(address: String = "", zone: String = "", version: String = "", load: UInt16 = 0, leads: [UInt8] = []) {
@@ -49,8 +49,8 @@ public struct MemberMetadata: Sendable, Hashable {
 /// A node as another one sees it.
 public struct Member: Sendable, Hashable {
     public let id: NodeID
-    /// Raised by the node itself, to refute what is said of it, when its metadata change and at each start; word of a
-    /// lower one is old.
+    /// The node raises this itself: to refute an accusation, when its metadata changes, and at each start. An update
+    /// with a lower incarnation is stale.
     public var incarnation: UInt64
     public var status: MemberStatus
     public var metadata: MemberMetadata
@@ -66,14 +66,14 @@ public struct Member: Sendable, Hashable {
     }
 }
 
-/// What became of a member in this node's view.
+/// A change of a member in this node's view.
 public struct MemberChange: Sendable, Hashable {
     public enum Kind: Sendable, Hashable {
-        /// It is new, or is back from the dead or with a new life.
+        /// It is new, or has returned after it died or left.
         case joined
         case suspected
-        /// This node is well and has no answer itself, and so many others say the same that a follower may look for
-        /// another leader (`min(2, n − 2)` of them).
+        /// This node is healthy and gets no response, and enough others (`min(2, n − 2)`) agree that a follower may
+        /// look for another leader.
         case confirmed
         /// It refuted a suspicion.
         case refuted

@@ -1,47 +1,48 @@
 public import Primitives
 
-/// Times and limits of the protocol. The defaults are those of the findings (section 5.1).
+/// The protocol's intervals and limits.
 public struct SwimSettings: Sendable, Hashable {
-    /// Between two probes of this node, at full health.
+    /// The interval between this node's probes, at full health.
     public var probeInterval = TimeSpan.milliseconds(500)
-    /// For the answer to a direct probe, at full health.
+    /// The timeout of a direct probe, at full health.
     public var probeTimeout = TimeSpan.milliseconds(200)
-    /// For the answer by way of helpers, behind the direct one.
+    /// The timeout of the indirect probes, which follow the direct one.
     public var indirectTimeout = TimeSpan.milliseconds(250)
-    /// How many others are asked to probe in this node's place.
+    /// The number of helpers for an indirect probe.
     public var helpers = 3
-    /// The shortest time for a refutation is so many probe intervals, times log10 of the number of members.
+    /// The shortest suspicion timeout is this many probe intervals, times log10 of the number of members.
     public var suspicionMultiplier: Int64 = 4
-    /// The longest is so many times the shortest: it holds until others confirm the suspicion.
+    /// The longest suspicion timeout, as a multiple of the shortest. It applies until other nodes confirm the
+    /// suspicion.
     public var suspicionMaximum: Int64 = 6
     /// The worst local health.
     public var healthMaximum = 8
-    /// Between two rounds of gossip, while there is news.
+    /// The interval between rounds of gossip, while there are updates.
     public var gossipInterval = TimeSpan.milliseconds(200)
-    /// How many members are told in a round.
+    /// The number of members that get gossip in one round.
     public var gossipFanout = 3
-    /// Each piece of news is sent so many times, times log10 of the number of members.
+    /// Each update is sent this many times, times log10 of the number of members.
     public var retransmitMultiplier = 4
-    /// Between two exchanges of everything with somebody.
+    /// The interval between full syncs with a random member.
     public var syncInterval = TimeSpan.seconds(15)
-    /// How long dead and gone members are remembered, so that nobody brings them back.
+    /// How long dead and departed members are remembered, so that stale gossip cannot revive them.
     public var forgetAfter = TimeSpan.seconds(24 * 3_600)
-    /// How long a broken connection may be away before its node is suspected.
+    /// How long a link may be down before its node is probed.
     public var grace = TimeSpan.milliseconds(100)
-    /// Bytes of news in one message.
+    /// The maximum bytes of updates in one message.
     public var newsBytes = 1_200
-    /// Members that this node knows at most; more are not taken.
+    /// The maximum number of members in the view. Further ones are ignored.
     public var membersLimit = 1_024
-    /// Between two calls of ``Swim/tick(at:)``; a call that comes later by more than a probe's time-out means that this
-    /// node stood still.
+    /// The interval between calls of ``Swim/tick(at:)``. A call that is late by more than the probe timeout means that
+    /// this node was paused.
     public var tick = TimeSpan.milliseconds(50)
-    /// Without Lifeguard this is plain SWIM with suspicion, to compare.
+    /// False gives plain SWIM with suspicion, for comparison.
     public var isLifeguard = true
 
     public init() {}
 
-    /// Log10 of the number of members, in thousandths, at least 1: by interpolation between powers of two, so that every
-    /// machine has the same.
+    /// Returns log10 of the number of members, in thousandths, and at least 1. It interpolates between powers of two,
+    /// so that every machine gets the same result.
     static func scale(members: Int) -> Int64 {
         let count = Int64(max(1, members))
         let power = Int64(63 - count.leadingZeroBitCount)
@@ -50,13 +51,13 @@ public struct SwimSettings: Sendable, Hashable {
         return max(1_000, log2 * 301 / 1_000)
     }
 
-    /// The shortest time for a refutation.
+    /// The shortest suspicion timeout.
     func shortestSuspicion(members: Int) -> TimeSpan {
         let scaled = suspicionMultiplier * probeInterval.microseconds * Self.scale(members: members) / 1_000
         return TimeSpan(microseconds: scaled)
     }
 
-    /// How often a piece of news is sent.
+    /// How many times an update is sent.
     func transmissions(members: Int) -> Int {
         retransmitMultiplier * Int((Self.scale(members: members) + 999) / 1_000)
     }

@@ -1,16 +1,16 @@
-/// Some thirty kilobytes of entries in order, compressed, with a checksum: what is read of an archive at once.
+/// The unit in which an archive is read: about 32 KiB of sorted entries, compressed and with a checksum.
 enum ArchiveBlock {
     /// Raw bytes after which a block ends.
     static let rawBytes = 32 << 10
     static let headerSize = 12
-    /// No block claims more: one entry may be as long as a record of the log.
+    /// The largest valid raw size. A single entry can be as large as a log record.
     private static let rawLimit = LogLimits.rawBytes + rawBytes
 
     static func encode(_ entries: [ArchivedEntry]) -> [UInt8] {
         var raw: [UInt8] = []
         var (owner, place) = ("", ArchivePlace(time: 0, number: 0))
         for entry in entries {
-            // Nothing stands for the same owner as before.
+            // An empty name means the same owner as in the previous entry.
             raw.append(text: entry.owner == owner ? "" : entry.owner)
             raw.append(from: UInt64(bitPattern: place.time), to: UInt64(bitPattern: entry.place.time))
             raw.append(from: place.number, to: entry.place.number)
@@ -28,8 +28,8 @@ enum ArchiveBlock {
         return bytes
     }
 
-    /// The entries of a block; nil where it is damaged.
-    /// - Parameter wanted: only those of this owner, behind the first one, by which a block is known.
+    /// Decodes the entries of a block, or returns nil if it is damaged.
+    /// - Parameter wanted: returns only this owner's entries, plus the first entry, which identifies the block.
     static func decode(_ bytes: [UInt8], of wanted: String? = nil) -> [ArchivedEntry]? {
         let (rawLength, length) = (Int(bytes.little32(at: 0)), Int(bytes.little32(at: 4)))
         guard bytes.count > headerSize, length == bytes.count - headerSize, rawLength <= rawLimit else { return nil }

@@ -1,13 +1,13 @@
-/// What an archive file has where: kept in memory while it is read from, some bytes for each owner and block.
+/// The index of an archive file. It is cached while the file is in use, and takes a few bytes for each owner and block.
 struct ArchiveDirectory: Equatable {
     struct Block: Equatable {
         let offset: UInt64
         let length: UInt32
-        /// Of its first entry.
+        /// The owner and position of the block's first entry.
         let owner: String
         let place: ArchivePlace
 
-        /// Whether all of it stands behind a place of an owner.
+        /// Whether the whole block is at or after an owner's position.
         func begins(behind place: ArchivePlace, of owner: String) -> Bool {
             self.owner == owner ? self.place >= place : self.owner > owner
         }
@@ -19,14 +19,14 @@ struct ArchiveDirectory: Equatable {
 
     static func fingerprint(_ owner: String) -> UInt32 { CRC32C.checksum(Array(owner.utf8)) }
 
-    /// False where the file has nothing of an owner. One in some thousand times it is true for nothing.
+    /// Returns false if the file has no entry of an owner. About one result in several thousand is a false positive.
     func mayHold(_ owner: String) -> Bool {
         let wanted = Self.fingerprint(owner)
         let place = owners.firstPlace { $0 >= wanted }
         return place < owners.count && owners[place] == wanted
     }
 
-    /// The last block that may hold something of an owner before a place; nil where none does.
+    /// Returns the last block that may have entries of an owner before a position, if there is one.
     func lastBlock(of owner: String, before place: ArchivePlace) -> Int? {
         let behind = blocks.firstPlace { $0.begins(behind: place, of: owner) }
         return behind > 0 ? behind - 1 : nil
@@ -76,7 +76,7 @@ struct ArchiveDirectory: Equatable {
 }
 
 extension Array {
-    /// The first place from which on `condition` holds; it holds for all behind the first for which it does.
+    /// Finds by binary search the first index at which `condition` holds. It must hold for all later elements too.
     package func firstPlace(where condition: (Element) -> Bool) -> Int {
         var (low, high) = (0, count)
         while low < high {
@@ -87,7 +87,7 @@ extension Array {
     }
 }
 
-/// The end of an archive file: where its directory is, and what all of it amounts to.
+/// The footer of an archive file: the location of its directory, its totals and a checksum.
 package struct ArchiveFooter: Equatable {
     static let magic: UInt32 = 0x5241_4454  // "TDAR"
     static let version: UInt32 = 1

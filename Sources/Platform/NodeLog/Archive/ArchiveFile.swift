@@ -7,7 +7,7 @@ struct ArchiveFile {
 
     var path: String { name.path(in: group) }
 
-    /// - Parameter known: what was read of it before; it is used again if the file is still the same.
+    /// - Parameter known: an earlier read of the file, which is reused if the file is unchanged.
     init(_ disk: any Disk, _ name: ArchiveName, in group: UInt32, known: ArchiveFile? = nil) throws(ArchiveError) {
         let path = name.path(in: group)
         let damaged = ArchiveError.damaged(name)
@@ -25,7 +25,7 @@ struct ArchiveFile {
             return
         }
         let stored = try Self.read(file, at: footer.directory, count: Int(footer.storedLength), name)
-        // No block of LZ4 becomes longer than this.
+        // LZ4 cannot expand a block by more than this factor.
         guard CRC32C.checksum(stored) == footer.checksum, footer.rawLength / 255 <= footer.storedLength else {
             throw damaged
         }
@@ -46,7 +46,7 @@ struct ArchiveFile {
         return try block(number, of: file)
     }
 
-    /// - Parameter owner: only its entries, behind the first one of the block.
+    /// - Parameter owner: returns only this owner's entries, plus the block's first entry.
     func block(_ number: Int, of file: any DiskFile, owner: String? = nil) throws(ArchiveError) -> [ArchivedEntry] {
         let block = directory.blocks[number]
         guard block.offset <= footer.directory, UInt64(block.length) <= footer.directory - block.offset,
@@ -57,8 +57,8 @@ struct ArchiveFile {
         return entries
     }
 
-    /// The newest entries of an owner before a place, the newest first.
-    /// - Parameter blocksRead: counted up.
+    /// Returns an owner's newest entries before a position, newest first.
+    /// - Parameter blocksRead: incremented for each block read.
     func newest(
         _ limit: Int, of owner: String, before place: ArchivePlace, on disk: any Disk, blocksRead: inout Int
     ) throws(ArchiveError) -> [ArchivedEntry] {
@@ -70,14 +70,14 @@ struct ArchiveFile {
             blocksRead += 1
             let entries = try block(next, of: file, owner: owner)
             found += entries.filter { $0.owner == owner && $0.place < place }.reversed()
-            // What stands before the first one of a block is in the block before it.
+            // Earlier entries of the owner can be in the previous block.
             guard found.count < limit, next > 0, directory.blocks[next].owner >= owner else { break }
             next -= 1
         }
         return Array(found.prefix(limit))
     }
 
-    /// A place that cannot be read is damage like any other.
+    /// Treats a read error as damage.
     private static func read(
         _ file: any DiskFile, at offset: UInt64, count: Int, _ name: ArchiveName
     ) throws(ArchiveError) -> [UInt8] {

@@ -1,4 +1,4 @@
-/// Makes one file of eight neighbours, a little at a time: the thread that does it has other things to do.
+/// Merges eight adjacent files into one. It works in small steps, because its thread has other work too.
 final class ArchiveMerge {
     /// Reads one of the files from its beginning to its end.
     private struct Source {
@@ -36,7 +36,7 @@ final class ArchiveMerge {
         writer = try ArchiveWriter(disk, name, in: group)
     }
 
-    /// - Returns: false when the file is in its place.
+    /// - Returns: false once the merged file is installed.
     func step() throws(ArchiveError) -> Bool {
         var written = 0
         while written < Self.stepBytes {

@@ -1,7 +1,7 @@
-/// A file of a group's archive: which parts of it are in there.
+/// The name of an archive file, which states the parts that it contains.
 ///
-/// The archive is cut into parts in the same places on every replica. Eight neighbouring parts become one file, eight
-/// of those again: a level says how often.
+/// Every replica cuts the archive into the same parts. Eight adjacent parts are merged into one file, eight of those
+/// into a larger one, and so on. The level counts the merges.
 public struct ArchiveName: Sendable, Hashable, Comparable {
     static let partsPerMerge: UInt64 = 8
     static let highestLevel: UInt8 = 4
@@ -12,7 +12,7 @@ public struct ArchiveName: Sendable, Hashable, Comparable {
     /// The first part in it.
     public let first: UInt64
 
-    /// Nil for what is the name of no file.
+    /// Returns nil if no file can have this name.
     public init?(level: UInt8, first: UInt64) {
         guard level <= Self.highestLevel, first % Self.parts(of: level) == 0, first <= .max / 2 else { return nil }
         self.level = level
@@ -31,13 +31,13 @@ public struct ArchiveName: Sendable, Hashable, Comparable {
     /// The parts in it.
     public var parts: Range<UInt64> { first..<first + Self.parts(of: level) }
 
-    /// The file that this one and its neighbours become; nil on the highest level.
+    /// The file that this one and its neighbours are merged into; nil at the highest level.
     var merged: ArchiveName? {
         guard level < series.highestLevel else { return nil }
         return ArchiveName(level: level + 1, first: first - first % Self.parts(of: level + 1))
     }
 
-    /// The files that become this one.
+    /// The files that are merged into this one.
     var sources: [ArchiveName] {
         guard level > 0 else { return [] }
         return (0..<Self.partsPerMerge).compactMap {

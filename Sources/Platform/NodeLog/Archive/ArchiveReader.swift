@@ -1,6 +1,6 @@
-/// Finds what an owner has in the archive, beside the thread that writes there.
+/// Finds an owner's entries in the archive. It runs concurrently with the thread that writes the archive.
 public struct ArchiveReader {
-    /// Directories kept; each takes some bytes for every owner in its file.
+    /// The number of cached directories. Each takes a few bytes for every owner in its file.
     private static let directoryLimit = 4_096
 
     private let disk: any Disk
@@ -10,12 +10,13 @@ public struct ArchiveReader {
     /// Blocks read since the beginning.
     public private(set) var blocksRead = 0
 
-    /// - Parameter disk: of its own.
+    /// - Parameter disk: a disk that no other thread uses.
     public init(_ disk: any Disk) { self.disk = disk }
 
-    /// The newest entries of an owner before a place, the newest first.
-    /// - Parameter parts: others are not looked for, though a file may have some of them.
-    /// - Throws: ``ArchiveError/missing(part:)`` and ``ArchiveError/damaged(_:)`` where another replica is to be asked.
+    /// Returns an owner's newest entries before a position, newest first.
+    /// - Parameter parts: the parts that must be searched. A file may contain others too.
+    /// - Throws: ``ArchiveError/missing(part:)`` or ``ArchiveError/damaged(_:)``, after which the caller should try
+    ///   another replica.
     public mutating func newest(
         _ limit: Int, of owner: String, before place: ArchivePlace = .end, group: UInt32, parts: Range<UInt64>
     ) throws(ArchiveError) -> [ArchivedEntry] {
@@ -63,7 +64,7 @@ public struct ArchiveReader {
         where next < parts.upperBound && name.parts.upperBound > next {
             guard name.first <= next else { throw .missing(part: next) }
             next = name.parts.upperBound
-            // A name always stands for the same entries: a file without the owner is not even opened.
+            // A file's name determines its entries, so a file that is known to lack the owner need not be opened.
             if let file = known[group]?[name], !file.directory.mayHold(owner) {
                 files[name] = file
                 continue

@@ -1,36 +1,37 @@
-/// The archives of a node's groups: what entities have put aside, in files that never change.
+/// The archives of a node's groups: the entries that entities have archived, in immutable files.
 ///
-/// A group's log is cut into parts, in the same places on every replica; each part is written once, and merged with its
-/// neighbours later. So replicas have the same entries under the same names, and one can take from another what it lacks.
+/// Every replica cuts a group's archive into the same parts. Each part is written once, and later merged with its
+/// neighbours. Replicas therefore have the same entries under the same file names, and can copy missing files from each
+/// other.
 public struct ArchiveStore {
     private static let incoming = ".incoming"
 
     private struct Lane {
         /// Groups that may have files to merge, in the order in which they got them.
         var groups: [UInt32] = []
-        /// Of the first of them.
+        /// The merge in progress for the first group.
         var merge: ArchiveMerge?
 
         mutating func add(_ group: UInt32) { if !groups.contains(group) { groups.append(group) } }
     }
 
     let disk: any Disk
-    /// What could not be written: no snapshot may say that the log is not needed until it is.
+    /// The parts that could not be written yet. No snapshot may release the log until they are.
     private var waiting: [UInt32: [UInt64: [ArchivedEntry]]] = [:]
-    /// One for each level that is merged from: small files do not wait for a large one.
+    /// One lane for each source level, so that small merges do not wait for a large one.
     private var lanes = [Lane](repeating: Lane(), count: Int(ArchiveName.highestLevel))
-    /// Groups whose folder is there for certain.
+    /// The groups whose directory is known to exist.
     private var folders: Set<UInt32> = []
     /// By path.
     private var arriving: [String: (total: UInt64, offset: UInt64, file: any DiskFile)] = [:]
-    /// A transfer that nobody goes on with gives way to others.
+    /// The maximum number of incoming files, so that abandoned transfers make way for others.
     private static let arrivingLimit = 16
 
     public init(_ disk: any Disk) { self.disk = disk }
 
-    // MARK: what is there
+    // MARK: Listing
 
-    /// The files of a group without those that a larger one has taken in, in the order of their parts.
+    /// Returns a group's files in the order of their parts, except those that have been merged into a larger one.
     public func names(group: UInt32) throws(ArchiveError) -> [ArchiveName] {
         try Self.names(on: disk, group: group)
     }
@@ -50,7 +51,7 @@ public struct ArchiveStore {
         }
     }
 
-    /// What a file says of itself.
+    /// A file's totals.
     public struct Summary: Sendable {
         public let name: ArchiveName
         public let entries: UInt64
@@ -88,17 +89,17 @@ public struct ArchiveStore {
         return nil
     }
 
-    // MARK: parts of this node
+    // MARK: Local parts
 
-    /// Writes a part, unless it is here. What cannot be written waits in memory for ``settle(group:)``.
-    /// - Returns: whether nothing waits.
+    /// Writes a part, unless it exists. A part that cannot be written waits in memory for ``settle(group:)``.
+    /// - Returns: true if no part is waiting.
     @discardableResult public mutating func store(_ entries: [ArchivedEntry], part: UInt64, group: UInt32) -> Bool {
         waiting[group, default: [:]][part] = entries
         lanes[0].add(group)
         return (try? settle(group: group)) != nil
     }
 
-    /// Writes what waits. Only after this may the group's log be cut.
+    /// Writes the waiting parts. The group's log may be truncated only after this.
     public mutating func settle(group: UInt32) throws(ArchiveError) {
         guard let parts = waiting[group] else { return }
         try makeFolder(of: group)
@@ -119,7 +120,7 @@ public struct ArchiveStore {
         waiting[group] = nil
     }
 
-    /// Makes the folder of a group's files so that a loss of power leaves it where it is.
+    /// Creates a group's directory durably.
     private mutating func makeFolder(of group: UInt32) throws(ArchiveError) {
         if folders.contains(group) { return }
         try ArchiveError.onDisk { () throws(DiskError) in
@@ -131,14 +132,15 @@ public struct ArchiveStore {
         folders.insert(group)
     }
 
-    /// Merges as much as so many new raw bytes will cost on their way through all levels, and one step at least.
+    /// Does as much merging as this many new raw bytes will cost across all levels, and at least one step.
     ///
-    /// So merging keeps up with any rate, and takes no processor for minutes when all groups fill a large file at once.
+    /// Merging thus keeps up with any write rate, and does not occupy a processor for minutes when all groups fill a
+    /// large file at once.
     public mutating func tidy(inReturnFor bytes: Int) {
         for _ in 0...bytes * lanes.count / ArchiveMerge.stepBytes where !step() { return }
     }
 
-    /// Does a bounded piece of the work of merging, with a look at this group's files.
+    /// Adds this group to the merge candidates, and does one bounded step of merging.
     /// - Returns: true while there is more to do.
     public mutating func tidy(group: UInt32) -> Bool {
         lanes[0].add(group)
@@ -166,7 +168,7 @@ public struct ArchiveStore {
             try remove(merge.name.sources, group: group)
             return true
         } catch {
-            // One that cannot be written is tried again with the next part.
+            // A failed merge is retried with the next part.
             if case .damaged(let name) = error { try? distrust(name, group: group) }
             lanes[level].merge.take()?.cancel()
             return false
@@ -179,7 +181,7 @@ public struct ArchiveStore {
         if let next = larger.first(where: { $0.sources.allSatisfy(names.contains) }) {
             return try ArchiveMerge(disk, next, in: group)
         }
-        // What a crash has left behind a merge.
+        // Delete the source files that a crash has left after a completed merge.
         if level == 0 { try remove(Self.all(on: disk, group: group).filter { !names.contains($0) }, group: group) }
         return nil
     }
@@ -190,14 +192,14 @@ public struct ArchiveStore {
         }
     }
 
-    /// Removes the files that hold nothing but parts before this one, in its series.
+    /// Deletes the files of this part's series that contain only earlier parts.
     public func letGo(before part: UInt64, group: UInt32) throws(ArchiveError) {
         let series = ArchiveSeries(part: part)
         let expired = try Self.all(on: disk, group: group).filter { $0.series == series && $0.parts.upperBound <= part }
         try remove(expired, group: group)
     }
 
-    /// Somebody has found a file damaged: it is kept under another name, and its parts are missing from now on.
+    /// Renames a file that was found damaged. Its parts count as missing from now on.
     public func distrust(_ name: ArchiveName, group: UInt32) throws(ArchiveError) {
         let path = name.path(in: group)
         try ArchiveError.onDisk { () throws(DiskError) in
@@ -209,7 +211,7 @@ public struct ArchiveStore {
         }
     }
 
-    /// Removes what belongs to a group that does not live here any more.
+    /// Deletes the files of a group that this node no longer hosts.
     public mutating func forget(group: UInt32) throws(ArchiveError) {
         waiting[group] = nil
         letGo { $0.hasPrefix(ArchiveName.folder(of: group)) }
@@ -221,15 +223,15 @@ public struct ArchiveStore {
             let folder = ArchiveName.folder(of: group)
             let names = try disk.list(folder)
             for name in names { try disk.remove("\(folder)/\(name)") }
-            // Nobody would remove what came back after a loss of power.
+            // Sync, because nothing would delete files that reappeared after a power loss.
             if !names.isEmpty { try disk.syncDirectory(folder) }
         }
     }
 
-    // MARK: from one node to another
+    // MARK: Transfer between nodes
 
-    /// A piece of the file that holds a part, as it is. Before the first one all of it is read: nobody is sent damage, and this
-    /// node hears of its own.
+    /// Returns a range of the raw bytes of the file that contains a part. The whole file is verified before the first
+    /// range, so that damage is not sent to a peer and this node detects its own.
     public func piece(
         holding part: UInt64, group: UInt32, at offset: UInt64
     ) throws(ArchiveError) -> (name: ArchiveName, total: UInt64, bytes: [UInt8]) {
@@ -249,9 +251,9 @@ public struct ArchiveStore {
         }
     }
 
-    /// Takes a piece of a file of a peer.
-    /// - Returns: where the next one has to begin; nil when the file is whole and in its place.
-    /// - Throws: ``ArchiveError/misplaced(expected:)`` when the piece does not follow the last one.
+    /// Receives a piece of a peer's file.
+    /// - Returns: the offset of the next piece, or nil once the file is complete and installed.
+    /// - Throws: ``ArchiveError/misplaced(expected:)`` if the piece does not follow the previous one.
     public mutating func take(
         _ bytes: [UInt8], of name: ArchiveName, at offset: UInt64, total: UInt64, group: UInt32
     ) throws(ArchiveError) -> UInt64? {
@@ -275,7 +277,7 @@ public struct ArchiveStore {
             try open.file.write(bytes, at: offset)
             if next == total { try open.file.sync() }
         } catch {
-            // After a failed sync nobody knows what the file holds.
+            // After a failed sync, the file's content is unknown.
             letGo { $0 == path }
             throw .disk(error)
         }
@@ -298,7 +300,7 @@ public struct ArchiveStore {
         for path in arriving.keys.filter(condition) { arriving.removeValue(forKey: path)?.file.close() }
     }
 
-    /// Reads all of a file.
+    /// Reads a whole file, and throws if it is damaged.
     public func verify(_ name: ArchiveName, group: UInt32) throws(ArchiveError) {
         let file = try ArchiveFile(disk, name, in: group)
         for number in file.directory.blocks.indices { _ = try file.block(number, on: disk) }

@@ -1,4 +1,5 @@
-/// Writes an archive file from entries in order, a block at a time. It has its name once it is whole and durable.
+/// Writes an archive file from sorted entries, one block at a time. The file gets its final name once it is complete
+/// and durable.
 final class ArchiveWriter {
     private static let part = ".part"
 
@@ -17,13 +18,13 @@ final class ArchiveWriter {
         self.name = name
         self.group = group
         file = try ArchiveError.onDisk { () throws(DiskError) in
-            // What an earlier try left would stay behind a shorter file.
+            // Delete any earlier attempt, whose bytes would remain after the end of a shorter file.
             try disk.clear(name.path(in: group) + Self.part)
             return try disk.open(name.path(in: group) + Self.part, creating: true)
         }
     }
 
-    /// - Returns: the raw bytes that were written with it.
+    /// - Returns: the number of raw bytes that this call wrote to the file.
     @discardableResult func append(_ entry: ArchivedEntry) throws(ArchiveError) -> Int {
         pending.append(entry)
         pendingBytes += entry.size
@@ -58,14 +59,14 @@ final class ArchiveWriter {
             file.close()
             try disk.rename(path + Self.part, to: path)
             do throws(DiskError) { try disk.syncDirectory(ArchiveName.folder(of: group)) } catch {
-                // It would be taken for there, and might not be after a crash.
+                // Otherwise the file would count as present, although a crash could lose it.
                 try disk.clear(path)
                 throw error
             }
         }
     }
 
-    /// Gives up; what is written goes, as far as the disk lets it.
+    /// Abandons the file, and deletes it if the disk allows.
     func cancel() {
         file.close()
         try? disk.remove(name.path(in: group) + Self.part)

@@ -1,6 +1,6 @@
-/// Something that an entity has put aside: kept on the disk of every replica, and not in memory.
+/// An entry that an entity has archived. Every replica stores it on disk, not in memory.
 public struct ArchivedEntry: Sendable, Equatable {
-    /// Whose it is. What one owner has stands together.
+    /// The entity that the entry belongs to. A file stores the entries of one owner together.
     public let owner: String
     public let place: ArchivePlace
     public let content: [UInt8]
@@ -19,18 +19,19 @@ public struct ArchivedEntry: Sendable, Equatable {
         left.owner == right.owner ? left.place < right.place : left.owner < right.owner
     }
 
-    /// The indices of entries in that order. To sort the entries themselves takes longer than to compress and write them.
+    /// Returns the indices of the entries in that order. Sorting the entries themselves would take longer than
+    /// compressing and writing them.
     static func order(of entries: [ArchivedEntry]) -> [Int] {
         let owners = Dictionary(grouping: entries.indices) { entries[$0].owner }
         return owners.keys.sorted().flatMap { owners[$0, default: []].sorted { entries[$0].place < entries[$1].place } }
     }
 }
 
-/// Where an entry stands among those of its owner: by its time, then in the order in which the group put things aside.
+/// An entry's position among those of its owner: by time, and then in the order in which the group archived them.
 public struct ArchivePlace: Sendable, Hashable, Comparable {
     /// Microseconds since 1970.
     public let time: Int64
-    /// Counted through the group; no two entries have the same.
+    /// A sequence number that is unique within the group.
     public let number: UInt64
 
     public init(time: Int64, number: UInt64) {
@@ -38,7 +39,7 @@ public struct ArchivePlace: Sendable, Hashable, Comparable {
         self.number = number
     }
 
-    /// Behind every other one.
+    /// A position after all others.
     public static let end = ArchivePlace(time: .max, number: .max)
 
     public static func < (left: Self, right: Self) -> Bool {
@@ -46,14 +47,14 @@ public struct ArchivePlace: Sendable, Hashable, Comparable {
     }
 }
 
-/// Why the archive does not answer.
+/// Why an archive operation failed.
 public enum ArchiveError: Error, Sendable, Equatable, CustomStringConvertible {
     case disk(DiskError)
-    /// A file is not what was written; the other replicas have what it held.
+    /// A file is corrupt. The other replicas have its entries.
     case damaged(ArchiveName)
     /// A part is not here; the other replicas have it.
     case missing(part: UInt64)
-    /// A piece does not follow the last one; the next has to begin here.
+    /// A piece does not follow the previous one. The next must start at this offset.
     case misplaced(expected: UInt64)
 
     public var description: String {

@@ -1,4 +1,4 @@
-/// Numbers of one to ten bytes, the small ones short: seven bits each, the lowest first.
+/// Variable-length numbers of one to ten bytes (LEB128): seven bits in each byte, lowest first.
 extension [UInt8] {
     mutating func append(variable number: UInt64) {
         var left = number
@@ -9,7 +9,7 @@ extension [UInt8] {
         append(UInt8(left))
     }
 
-    /// The distance between two numbers, whichever is the larger.
+    /// Appends the signed difference between two numbers.
     mutating func append(from old: UInt64, to new: UInt64) {
         let distance = Int64(bitPattern: new &- old)
         append(variable: UInt64(bitPattern: (distance << 1) ^ (distance >> 63)))
@@ -21,7 +21,7 @@ extension [UInt8] {
     }
 }
 
-/// Reads what these write. Any bytes are safe: what is none gives nil.
+/// Reads those encodings. Any input is safe: invalid bytes give nil.
 struct VariableReader {
     private let bytes: [UInt8]
     private var place = 0
@@ -37,7 +37,7 @@ struct VariableReader {
             guard place < bytes.count else { return nil }
             let byte = bytes[place]
             place += 1
-            // The tenth byte has room for one bit.
+            // The tenth byte can hold only one bit.
             guard shift < 63 || byte <= 1 else { return nil }
             number |= UInt64(byte & 0x7F) << shift
             if byte < 0x80 { return number }
@@ -45,12 +45,12 @@ struct VariableReader {
         return nil
     }
 
-    /// A number that is told by its distance from another one.
+    /// Reads a number that is encoded as its difference from another one.
     mutating func number(from old: UInt64) -> UInt64? {
         number().map { old &+ (($0 >> 1) ^ (0 &- ($0 & 1))) }
     }
 
-    /// How many of something follow, each of a byte at least: no more than there is room for.
+    /// Reads a count of items of at least one byte each. It cannot exceed the remaining bytes.
     mutating func count() -> Int? {
         guard let number = number(), number <= UInt64(left) else { return nil }
         return Int(number)
@@ -58,7 +58,7 @@ struct VariableReader {
 
     mutating func run() -> [UInt8]? { slice().map(Array.init) }
 
-    /// A run that is not copied.
+    /// Reads length-prefixed bytes without copying them.
     mutating func slice() -> ArraySlice<UInt8>? {
         guard let count = count() else { return nil }
         defer { place += count }

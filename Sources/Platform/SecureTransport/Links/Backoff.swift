@@ -1,7 +1,7 @@
 package import Primitives
 
-/// How long to wait before the next attempt: doubling from `first` to `longest`, each between half and the whole of
-/// that, so that nodes which lost the same peer do not come back together.
+/// Exponential backoff with jitter. The delay doubles from `first` to `longest`, and each is drawn between half and all
+/// of that value, so that nodes that lost the same peer do not reconnect together.
 ///
 /// With 100 ms and 5 s: 50–100 ms, 100–200 ms, 200–400 ms, … 2.5–5 s.
 package struct Backoff {

@@ -9,11 +9,11 @@ struct HelloCheck {
         var detail: String
     }
 
-    /// Larger payloads are no hello.
+    /// A larger payload is refused.
     static let sizeLimit = 1_024
 
     let ours: Hello
-    /// The peers that this node knows, with the number of the disk that each has; 0 where that is not known.
+    /// Returns the number of a peer's disk: 0 if that is unknown, and nil if the node is not a peer.
     let disk: (NodeID) -> UInt64?
 
     /// - Parameter dialled: the peer and class that this side dialled; nil on the accepting side.

@@ -5,9 +5,9 @@ public import NIOPosix
 public import Primitives
 import Synchronization
 
-/// Asks a node of a cluster to take this one in: one connection, one question, one answer.
+/// Asks a member of a cluster to admit this node, with one request on one connection.
 public struct JoinClient: Sendable {
-    /// For connecting, the handshake, and the answer, each.
+    /// The timeout for each of connecting, the handshake and the response.
     private static let timeout = TimeSpan.seconds(10)
 
     private let tls: TLSContext
@@ -18,8 +18,8 @@ public struct JoinClient: Sendable {
         self.group = group
     }
 
-    /// - Parameter node: the only one that may answer.
-    /// - Returns: the answer; ``JoinAnswer/notNow(_:)`` also when the node cannot be reached or says nothing.
+    /// - Parameter node: the only node whose response is accepted.
+    /// - Returns: the response, or ``JoinAnswer/notNow(_:)`` if the node is unreachable or does not respond.
     public func ask(
         host: String, port: Int, expecting node: NodeID? = nil, _ request: JoinRequest, secret: String
     ) async -> JoinAnswer {
@@ -46,21 +46,21 @@ public struct JoinClient: Sendable {
             channel.close(promise: nil)
             return result
         } catch {
-            // Nobody waits for it any more.
+            // Complete the promise, although nothing waits for it any more.
             answer.succeed(.notNow("\(error)"))
             return .notNow("\(error)")
         }
     }
 }
 
-/// Sends the question and takes the answer.
+/// Sends the request and receives the response.
 private final class JoinHandler: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 
     private let frame: JoinFrame
     private let answer: EventLoopPromise<JoinAnswer>
-    /// Whether a node of another authority or cluster is an answer. It is none where a certain node was to be asked: another
-    /// one may be on its address.
+    /// Whether a node of another authority or cluster means a final refusal. It does not if a specific node was
+    /// expected, because a different one may be using its address.
     private let isStrangerFinal: Bool
     private var decoder = FrameDecoder()
 
@@ -95,7 +95,7 @@ private final class JoinHandler: ChannelInboundHandler {
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        // Another cluster or authority stays what it is.
+        // Retrying does not help against a node of another cluster or authority.
         switch error as? TLSError {
         case .wrongIdentity, .untrustedCertificate, .expiredCertificate:
             answer.succeed(isStrangerFinal ? .refused("\(error)") : .notNow("\(error)"))

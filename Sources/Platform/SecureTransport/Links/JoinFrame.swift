@@ -1,10 +1,10 @@
 import Cluster
 package import Primitives
 
-/// The payload of a `join` frame: the request, and the secret of a token. It travels inside TLS to a node whose certificate
-/// was checked.
+/// The payload of a `join` frame: the request, and the secret of a token. It travels inside TLS to a node whose
+/// certificate was checked.
 package struct JoinFrame: WireValue, Equatable {
-    /// Larger payloads are no request.
+    /// A larger payload is refused.
     static let sizeLimit = 2_048
 
     var request: JoinRequest

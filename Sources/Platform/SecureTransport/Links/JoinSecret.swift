@@ -5,12 +5,12 @@ import COpenSSL
 public enum JoinSecret {
     /// Bytes of randomness.
     private static let size = 32
-    /// Longest text that is looked at.
+    /// The maximum length of a secret.
     static let textLimit = 256
 
-    /// A new one, as text.
+    /// Returns a new secret, as text.
     public static func make() -> String { "tandem-join-" + Secrets.hex(Secrets.random(size)) }
 
-    /// What the registry knows of it; 256 bits of randomness need no salt.
+    /// Returns the digest that the registry stores. 256 random bits need no salt.
     public static func digest(_ secret: String) -> [UInt8] { Digest.of(secret) }
 }

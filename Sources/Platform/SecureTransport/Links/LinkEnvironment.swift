@@ -4,7 +4,7 @@ import Logging
 import Primitives
 import Synchronization
 
-/// What all links of a node share.
+/// The state that all links of a node share.
 final class LinkEnvironment: Sendable {
     let configuration: TLSTransport.Configuration
     let delegate: any TransportDelegate
@@ -14,7 +14,7 @@ final class LinkEnvironment: Sendable {
     private let context: Mutex<TLSContext>
     private let connections = Mutex<UInt64>(0)
     private let unverified = Mutex(0)
-    /// Nodes that want to join and wait for their answers, and how many may.
+    /// The number of join requests that await a response, and its limit.
     private let joining = Mutex(0)
     private static let joinLimit = 4
 
@@ -40,7 +40,7 @@ final class LinkEnvironment: Sendable {
         }
     }
 
-    /// Takes a place among the inbound connections that are not verified yet; false when all are taken.
+    /// Reserves a slot for an inbound connection that is not verified yet. Returns false if all are in use.
     func admit() -> Bool {
         unverified.withLock {
             guard $0 < configuration.unverifiedLimit else { return false }
@@ -49,7 +49,7 @@ final class LinkEnvironment: Sendable {
         }
     }
 
-    /// Takes a place among those that wait for an answer to their wish to join; false when all are taken.
+    /// Reserves a slot for a join request. Returns false if all are in use.
     func beginJoin() -> Bool {
         joining.withLock {
             guard $0 < Self.joinLimit else { return false }

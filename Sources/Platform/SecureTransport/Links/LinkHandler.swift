@@ -18,13 +18,13 @@ final class LinkHandler: ChannelInboundHandler {
     private enum Phase {
         case awaitingHello
         case up(LinkSlot)
-        /// Only the channel's end is missing; what comes is dropped.
+        /// The channel is about to close, and incoming bytes are dropped.
         case over
     }
 
-    /// Bytes that the accepting side takes before the link is up; behind a welcome any number may follow at once.
+    /// The bytes that the accepting side reads before the link is up. After a welcome, any amount may follow at once.
     private static let firstFrameLimit = 4_096 + Frame.headerSize
-    /// How long a refused peer may take to read why.
+    /// How long a refused peer has to read the reason.
     private static let lingerTimeout = TimeAmount.seconds(1)
 
     private let connection: UInt64
@@ -35,14 +35,14 @@ final class LinkHandler: ChannelInboundHandler {
     private var decoder = FrameDecoder()
     private var bytesBeforeUp = 0
     private var helloTimer: Scheduled<Void>?
-    private var holdsPlace: Bool
+    private var holdsUnverifiedSlot: Bool
 
     init(connection: UInt64, role: Role, tls: TLSHandler, environment: LinkEnvironment) {
         self.connection = connection
         self.role = role
         self.tls = tls
         self.environment = environment
-        if case .accepting = role { holdsPlace = true } else { holdsPlace = false }
+        if case .accepting = role { holdsUnverifiedSlot = true } else { holdsUnverifiedSlot = false }
     }
 
     // MARK: Start
@@ -158,7 +158,7 @@ final class LinkHandler: ChannelInboundHandler {
         }
     }
 
-    /// A node that is no member yet wants to be one: the registry decides, and the connection ends with its answer.
+    /// Handles a request to join. The registry decides, and the connection closes after the response.
     private func join(_ frame: Frame, _ context: ChannelHandlerContext) {
         guard frame.payload.count <= JoinFrame.sizeLimit, let asked = try? JoinFrame(decoding: frame.payload),
             let certificate = tls.peer
@@ -172,7 +172,7 @@ final class LinkHandler: ChannelInboundHandler {
             return refuse(.wrongName, "\(name) with the certificate of '\(certificate)'", context)
         }
         helloTimer?.cancel()
-        // What else comes is dropped; the answer ends it.
+        // Drop any further input until the response closes the connection.
         phase = .over
         guard environment.beginJoin() else {
             return answer(.notNow("this node is busy with others that want to join"), to: request.node, context)
@@ -189,7 +189,7 @@ final class LinkHandler: ChannelInboundHandler {
     }
 
     private func answer(_ answer: JoinAnswer, to node: NodeID, _ context: ChannelHandlerContext) {
-        leavePlace()
+        releaseUnverifiedSlot()
         guard context.channel.isActive else { return }
         if case .refused(let reason) = answer {
             environment.refusals.note(.joinRefused, peer: node.name, detail: reason)
@@ -205,7 +205,7 @@ final class LinkHandler: ChannelInboundHandler {
 
     private func goUp(_ slot: LinkSlot, _ hello: Hello, _ context: ChannelHandlerContext) {
         helloTimer?.cancel()
-        leavePlace()
+        releaseUnverifiedSlot()
         phase = .up(slot)
         slot.pulse.beat()
         slot.heard.beat()
@@ -213,7 +213,7 @@ final class LinkHandler: ChannelInboundHandler {
     }
 
     /// The class of an accepted link is known only now, and a channel cannot change its loop: the socket and the TLS
-    /// session go over to a new channel on the slot's loop. The peer sends nothing before the welcome.
+    /// session move to a new channel on the slot's loop. The peer sends nothing before the welcome.
     private func move(to slot: LinkSlot, _ hello: Hello, _ context: ChannelHandlerContext) {
         let copy: CInt
         do {
@@ -258,7 +258,7 @@ final class LinkHandler: ChannelInboundHandler {
 
     // MARK: End
 
-    /// Tells the peer why, and closes once it had the chance to read it.
+    /// Sends the peer the reason, and closes once it has had time to read it.
     private func refuse(_ reason: RefusalReason, _ detail: String, _ context: ChannelHandlerContext) {
         if case .over = phase { return }
         environment.refusals.note(reason, peer: peerName(context), detail: detail)
@@ -268,7 +268,7 @@ final class LinkHandler: ChannelInboundHandler {
         closeSlowly(context)
     }
 
-    /// The peer has the chance to read what was written last.
+    /// Closes the connection after a delay, so that the peer can read the last frame.
     private func closeSlowly(_ context: ChannelHandlerContext) {
         context.close(mode: .output, promise: nil)
         context.eventLoop.assumeIsolated().scheduleTask(in: Self.lingerTimeout) {
@@ -279,7 +279,7 @@ final class LinkHandler: ChannelInboundHandler {
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
         if case .over = phase { return }
         let tlsError = error as? TLSError
-        // Without TLS's word for it, it is the socket's: a reset by the peer, for one.
+        // An error that is not from TLS is from the socket, such as a reset by the peer.
         let reason = tlsError.map { RefusalReason($0) } ?? .truncated
         environment.refusals.note(reason, peer: peerName(context), detail: "\(error)")
         end("\(error)")
@@ -292,7 +292,7 @@ final class LinkHandler: ChannelInboundHandler {
 
     func handlerRemoved(context: ChannelHandlerContext) {
         helloTimer?.cancel()
-        leavePlace()
+        releaseUnverifiedSlot()
     }
 
     func channelWritabilityChanged(context: ChannelHandlerContext) {
@@ -301,7 +301,7 @@ final class LinkHandler: ChannelInboundHandler {
 
     private func end(_ reason: String) {
         helloTimer?.cancel()
-        leavePlace()
+        releaseUnverifiedSlot()
         let wasUp: LinkSlot?
         if case .up(let slot) = phase { wasUp = slot } else { wasUp = nil }
         phase = .over
@@ -312,9 +312,9 @@ final class LinkHandler: ChannelInboundHandler {
         }
     }
 
-    private func leavePlace() {
-        guard holdsPlace else { return }
-        holdsPlace = false
+    private func releaseUnverifiedSlot() {
+        guard holdsUnverifiedSlot else { return }
+        holdsUnverifiedSlot = false
         environment.leave()
     }
 

@@ -5,11 +5,12 @@ import NIOPosix
 import Primitives
 import Synchronization
 
-/// The place of one link: one peer, one class, at most one connection at a time, always on the same loop.
+/// One link: one peer and one class, with at most one connection at a time, always on the same loop.
 ///
-/// `send` may be called from any thread. Everything else happens on `loop`, so the delegate hears of ups and downs in
-/// order. A batch is one wake-up of the loop: the first frame schedules a flush, all before that runs join it. A burst
-/// from the loop itself leaves in portions, so that the peer works on the first while the rest is still being made.
+/// `send` may be called from any thread. Everything else runs on `loop`, so the delegate sees the link go up and down
+/// in order. A batch costs one wake-up of the loop: the first frame schedules a flush, and later frames join it until
+/// it runs. A burst from the loop itself is sent in portions, so that the peer can work on the first while the rest is
+/// still being produced.
 final class LinkSlot: Sendable {
     /// Calls and replies in one portion. Other frames do not count, since no caller waits for them.
     private static let portion = 12
@@ -18,9 +19,9 @@ final class LinkSlot: Sendable {
     let linkClass: LinkClass
     let loop: any EventLoop
     let pulse: PeerPulse
-    /// Of this link alone.
+    /// When this link last received bytes.
     let heard: PeerPulse
-    /// Where it is dialled from the next time on.
+    /// The peer's address for the next dial.
     var peer: TLSTransport.Peer {
         get { place.withLock { $0 } }
         set { place.withLock { $0 = newValue } }
@@ -45,7 +46,7 @@ final class LinkSlot: Sendable {
         var dialled: UInt64?
         /// The disk that the peer of the current connection has named.
         var disk: UInt64 = 0
-        /// The other address of the peer is the one to dial.
+        /// Whether to dial the peer's alternate address.
         var usesAlternate = false
         var backoff: Backoff
         var redial: Scheduled<Void>?
@@ -74,7 +75,7 @@ final class LinkSlot: Sendable {
     var isUp: Bool { shared.withLock { $0.isUp } }
     private var dials: Bool { environment.configuration.hello.node < node }
 
-    /// Whether this connection is the link now; asked on the loop.
+    /// Whether this connection is the link's current one. Call it only on the loop.
     func carries(_ connection: UInt64) -> Bool { local.value.current == connection }
 
     // MARK: Sending
@@ -98,7 +99,7 @@ final class LinkSlot: Sendable {
         return isTaken
     }
 
-    /// Gives what waits to the channel, as long as it is writable; goes on when it is again.
+    /// Writes the waiting frames while the channel is writable. It is called again when the channel becomes writable.
     func flush() {
         guard let channel = local.value.channel else { return }
         var bytesSent = 0
@@ -144,7 +145,7 @@ final class LinkSlot: Sendable {
         environment.delegate.linkUp(hello)
     }
 
-    /// A connection ended or is about to; dials again where that is this side's part.
+    /// Handles a connection that has ended or is about to. Redials if this is the dialling side.
     func ended(_ connection: UInt64, reason: String) {
         loop.preconditionInEventLoop()
         if local.value.current == connection {
@@ -157,7 +158,7 @@ final class LinkSlot: Sendable {
         }
     }
 
-    /// Closes the link if the peer came with another disk than the one that it is a member with.
+    /// Closes the link if the peer's hello named a different disk than its member record.
     func dropUnless(disk: UInt64) {
         loop.preconditionInEventLoop()
         if local.value.current != nil, local.value.disk != disk { drop(reason: "the peer has another disk now") }

@@ -33,13 +33,13 @@ final class PeerLinks: Sendable {
         for slot in slots { slot.loop.execute { slot.dropUnless(disk: disk) } }
     }
 
-    /// Dials, where that is this side's part.
+    /// Dials the links, if this is the dialling side.
     func start() {
         for slot in slots { slot.start() }
     }
 
-    /// Pings the peer each interval, and gives all its links up when the control link has been silent for too long,
-    /// also when that link is down and does not come back: the others may hang on a peer that is gone.
+    /// Pings the peer at each interval, and closes all its links if the control link has been silent for too long. That
+    /// also applies if the control link stays down, because the other links may hang on a peer that is gone.
     func watch() -> RepeatedTask {
         let interval = TimeAmount.microseconds(environment.configuration.pingInterval.microseconds)
         let timeout = TimeAmount.microseconds(environment.configuration.deadPeerTimeout.microseconds)
@@ -57,9 +57,9 @@ final class PeerLinks: Sendable {
         }
     }
 
-    /// A link can be half open while the control link is well: its peer died and is back, and the word of it was lost. Where
-    /// that peer is the one who sends, nothing would ever show it here, and where this side dials, nobody would dial. So an
-    /// idle link is asked whether it still is one.
+    /// Pings idle links. A link can be half open while the control link is healthy: its peer has restarted, and the
+    /// reset was lost. If only the peer sends on that link, this side would never notice, and if this side dials, it
+    /// would never redial.
     private func watchOthers(_ timeout: TimeAmount) {
         for slot in slots where slot.linkClass != .control && slot.isUp {
             let silence = slot.heard.silence

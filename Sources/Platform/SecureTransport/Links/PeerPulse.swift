@@ -1,7 +1,7 @@
 import NIOCore
 import Synchronization
 
-/// When something was last heard: of a peer on its control link, for all its links; or on one link.
+/// When bytes were last received: either on a peer's control link, on behalf of all its links, or on one link.
 final class PeerPulse: Sendable {
     private let now: @Sendable () -> NIODeadline
     private let last: Mutex<NIODeadline>

@@ -3,13 +3,13 @@ import NIOCore
 import Primitives
 import Synchronization
 
-/// The peers that a node has links to, as the members of its cluster come, move and go.
+/// The peers that a node has links to. It tracks the cluster's members as they join, change address and leave.
 final class PeerTable: Sendable {
     private struct State {
         var peers: [NodeID: PeerLinks] = [:]
         var watches: [NodeID: RepeatedTask] = [:]
-        /// The address that each member was last told to have.
-        var told: [NodeID: String] = [:]
+        /// The address that each member last announced.
+        var announced: [NodeID: String] = [:]
         var isRunning = false
     }
 
@@ -24,15 +24,16 @@ final class PeerTable: Sendable {
         var first = State()
         for var peer in configuration.peers where peer.node != configuration.hello.node && first.peers[peer.node] == nil
         {
-            // The file may be older than what the cluster says, or newer.
-            if let said = configuration.members.first(where: { $0.node == peer.node }).flatMap(TLSTransport.Peer.init),
-                (said.host, said.port) != (peer.host, peer.port)
+            // The configuration file can be older or newer than the cluster's map.
+            if let listed = configuration.members.first(where: { $0.node == peer.node }).flatMap(
+                TLSTransport.Peer.init),
+                (listed.host, listed.port) != (peer.host, peer.port)
             {
-                peer.alternate = .init(host: said.host, port: said.port)
+                peer.alternate = .init(host: listed.host, port: listed.port)
             }
             first.peers[peer.node] = PeerLinks(peer: peer, loop: loop, environment: environment)
         }
-        for member in configuration.members { first.told[member.node] = member.profile.address }
+        for member in configuration.members { first.announced[member.node] = member.profile.address }
         state = Mutex(first)
     }
 
@@ -50,7 +51,7 @@ final class PeerTable: Sendable {
         for peer in peers.values { peer.start() }
     }
 
-    /// Ends all links, each reported.
+    /// Closes all links, and reports each to the delegate.
     func stop() async {
         let (peers, watches) = state.withLock { state in
             defer {
@@ -65,8 +66,9 @@ final class PeerTable: Sendable {
         }
     }
 
-    /// Links to whom is new, no more to whom is gone, and dials each where it says that it is now. Where the configuration
-    /// says another address than the member did when the node started, both are tried until the member says a new one.
+    /// Opens links to new members, closes those to removed ones, and dials each at its announced address. If the
+    /// configuration and the member named different addresses at startup, both are tried until the member announces a
+    /// new one.
     func follow(_ members: [ClusterMember]) {
         let own = environment.configuration.hello.node
         var begun: [PeerLinks] = []
@@ -74,7 +76,7 @@ final class PeerTable: Sendable {
         state.withLock { state in
             for member in members where member.node != own {
                 let isNew =
-                    state.told.updateValue(member.profile.address, forKey: member.node) != member.profile.address
+                    state.announced.updateValue(member.profile.address, forKey: member.node) != member.profile.address
                 if let links = state.peers[member.node] {
                     var peer = isNew ? TLSTransport.Peer(member) ?? links.peer : links.peer
                     peer.disk = member.profile.disk
@@ -91,7 +93,7 @@ final class PeerTable: Sendable {
             let known = Set(members.map(\.node))
             for node in state.peers.keys.filter({ !known.contains($0) }) {
                 state.watches.removeValue(forKey: node)?.cancel()
-                state.told[node] = nil
+                state.announced[node] = nil
                 if let links = state.peers.removeValue(forKey: node) { ended.append(links) }
             }
         }

@@ -1,7 +1,7 @@
 import Cryptography
 import Cluster
 
-/// Why a link or a connection was refused or given up; the raw value is the name in figures and logs.
+/// Why a link or a connection was refused or closed. The raw value is its name in metrics and logs.
 public enum RefusalReason: String, Sendable, Hashable, CaseIterable {
     case plainText = "plain_text"
     case protocolVersion = "protocol_version"
@@ -12,11 +12,11 @@ public enum RefusalReason: String, Sendable, Hashable, CaseIterable {
     case wrongIdentity = "wrong_identity"
     /// The hello names another node than the certificate.
     case wrongName = "wrong_name"
-    /// The node is no member of the cluster, as far as this one knows.
+    /// The node is not a member of the cluster, as far as this one knows.
     case unknownNode = "unknown_node"
-    /// The node's data directory is not the one that it is a member with.
+    /// The node's data directory is not the one in its member record.
     case wrongDisk = "wrong_disk"
-    /// A node wanted to join and may not.
+    /// A node's request to join was refused.
     case joinRefused = "join_refused"
     case wrongCluster = "wrong_cluster"
     case wrongMethodTable = "wrong_method_table"
@@ -35,7 +35,7 @@ public enum RefusalReason: String, Sendable, Hashable, CaseIterable {
     case refusedByPeer = "refused_by_peer"
     /// The connection ended without notice, or was reset.
     case truncated = "truncated"
-    /// Nothing was heard on the control link for the dead-peer time.
+    /// Nothing was received on the control link within the dead-peer timeout.
     case silentPeer = "silent_peer"
     case unreachable = "unreachable"
     case other = "other"

@@ -4,7 +4,7 @@ public import NIOCore
 public import Primitives
 
 extension TLSTransport {
-    /// What a node says of itself on each link; the class is added per link.
+    /// The fields of a node's hello that are the same on every link.
     public struct HelloTemplate: Sendable, Equatable {
         public var cluster: String
         public var node: NodeID
@@ -34,7 +34,8 @@ extension TLSTransport {
         public var port: Int
         /// The number of its data directory; 0 when it is not known.
         public var disk: UInt64
-        /// Where it may be instead, tried in turns with the other: what the file and the cluster say differ.
+        /// A second address, dialled alternately with the first if the configuration file and the cluster's map
+        /// disagree.
         var alternate: Address?
 
         /// A host and a port.
@@ -50,7 +51,7 @@ extension TLSTransport {
             self.disk = disk
         }
 
-        /// A member of the cluster; nil when it has not said where it listens.
+        /// Creates a peer from a member. Returns nil if the member has not announced a valid address.
         init?(_ member: ClusterMember) {
             let address = member.profile.address
             guard let colon = address.lastIndex(of: ":"), let port = Int(address[address.index(after: colon)...]),
@@ -60,7 +61,7 @@ extension TLSTransport {
         }
     }
 
-    /// Everything a node's links need to know.
+    /// The settings of a node's links.
     public struct Configuration: Sendable {
         /// The address to bind; port 0 takes a free one.
         public var listenHost: String
@@ -68,9 +69,10 @@ extension TLSTransport {
         /// A context made by ``TLSContext/cluster(_:authorityFile:certificateFile:keyFile:)``.
         public var tls: TLSContext
         public var hello: HelloTemplate
-        /// Those that are linked until ``TLSTransport/follow(_:)`` tells of others.
+        /// The peers to link to until ``TLSTransport/follow(_:)`` supplies others.
         public var peers: [Peer]
-        /// What was last known of all members when the node started: an address of `peers` holds until it changes here.
+        /// The members as last known when the node started. An address in `peers` applies until the member's address
+        /// changes from this.
         public var members: [ClusterMember] = []
         /// Seeds the jitter of reconnects.
         public var randomSeed: UInt64
@@ -83,7 +85,7 @@ extension TLSTransport {
         public var handshakeTimeout = TimeSpan.seconds(10)
         public var firstReconnectDelay = TimeSpan.milliseconds(100)
         public var longestReconnectDelay = TimeSpan.seconds(5)
-        /// Bytes that may wait on one link; `send` answers false beyond.
+        /// The maximum bytes waiting on one link. Beyond it, `send` returns false.
         public var outboundLimit = 64 << 20
         /// Inbound connections that may be unverified at the same time; others are closed at once.
         public var unverifiedLimit = 64

@@ -34,7 +34,7 @@ public final class TLSTransport: Transport {
     /// Counters since the start.
     public var figures: TransportFigures { environment.figures }
 
-    /// Uses another certificate for all connections from now on; those that exist go on with theirs.
+    /// Uses another certificate for all connections from now on; existing ones keep theirs.
     public func replaceContext(_ context: TLSContext) { environment.tls = context }
 
     /// Binds, then dials the peers with a higher id.
@@ -83,11 +83,11 @@ public final class TLSTransport: Transport {
         let link = LinkHandler(
             connection: environment.nextConnection(), role: .accepting(peers: peers), tls: tls,
             environment: environment)
-        // From here on the handler gives the place back, when it is removed at the latest.
+        // From here on the handler releases the unverified slot, at the latest when it is removed.
         try channel.pipeline.syncOperations.addHandlers([tls, link])
     }
 
-    /// Closes all links, each reported, and returns when their sockets are closed.
+    /// Closes all links, reports each to the delegate, and returns when their sockets are closed.
     public func stop() async {
         let bound = listener.withLock { listener in
             defer { listener = nil }

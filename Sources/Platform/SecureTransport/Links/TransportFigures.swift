@@ -7,7 +7,7 @@ public final class TransportFigures: Sendable {
         public var refusals: [RefusalReason: Int] = [:]
         public var linksUp = 0
         public var linksDown = 0
-        /// Sends that were answered `false`: no link, a full buffer, or a frame beyond the limit.
+        /// Sends that returned `false`: no link, a full buffer, or an oversized frame.
         public var sendsRefused = 0
         public var framesReceived = 0
         public var bytesSent = 0
