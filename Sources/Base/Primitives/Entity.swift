@@ -179,7 +179,7 @@ public protocol Entity: Sendable {
     static var isLogged: Bool { get }
     /// Whether idle entities are passivated: held in memory only as their encoded state. The kind must have no soft
     /// state.
-    static var rests: Bool { get }
+    static var passivates: Bool { get }
     /// How long to delay a decision that no caller waits for, so that later decisions can share its log record. The
     /// overhead of a record is as large as the cost of its decisions.
     static var batchDelay: TimeSpan { get }
@@ -193,9 +193,10 @@ public protocol Entity: Sendable {
     var sortValues: [Int64] { get }
     /// True for a kind whose timers can come due in great numbers. They fire at a limited rate, and so can be late.
     static var hasPacedTimers: Bool { get }
-    /// Nil unless the state is large at present. Always nil for a kind that ``rests``.
+    /// Nil unless the state is large at present. Always nil for a kind that ``passivates``.
     var largeState: LargeState? { get }
-    /// Nil until it has ended. Only a kind that ``rests`` may have one, and is then listed under ``IndexTerm/ended``.
+    /// Nil until it has ended. Only a kind that ``passivates`` may have one, and is then listed under
+    /// ``IndexTerm/ended``.
     var lifetime: Lifetime? { get }
     init(key: String)
     static func freshSoft() -> Soft
@@ -239,7 +240,7 @@ extension Entity {
     }
 
     public static var isLogged: Bool { true }
-    public static var rests: Bool { false }
+    public static var passivates: Bool { false }
     public var isGone: Bool { false }
     public var indexTerms: [IndexTerm] { [] }
     public var sortValues: [Int64] { [] }

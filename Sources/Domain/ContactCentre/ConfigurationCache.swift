@@ -110,7 +110,7 @@ public final class ConfigurationCache: Sendable {
         ) { [weak self] result in self?.fetched(result, since: since) }
     }
 
-    private func fetched(_ result: Result<CallAnswer, CallError>, since: UInt64) {
+    private func fetched(_ result: Result<CallReply, CallError>, since: UInt64) {
         if case .success(let answer) = result,
             case .changes(let changes, let version, _) = reply(answer)
         {
@@ -123,7 +123,7 @@ public final class ConfigurationCache: Sendable {
         if again { fetch() }
     }
 
-    private func reply(_ answer: CallAnswer) -> CentreReply? {
+    private func reply(_ answer: CallReply) -> CentreReply? {
         switch answer {
         case .typed(let message): message as? CentreReply
         case .bytes(let bytes): try? CentreReply(decoding: bytes)

@@ -9,7 +9,7 @@ public struct ThreadState: Entity, Equatable {
     public struct Soft: Sendable, Equatable {}
 
     public static var kind: EntityKind { .thread }
-    public static var rests: Bool { true }
+    public static var passivates: Bool { true }
     public static var dueCommand: ThreadCommand { .current }
     public static func recoveredCommand(_ shard: ShardID) -> ThreadCommand { .recovered(shard) }
     public static func freshSoft() -> Soft { Soft() }

@@ -9,7 +9,7 @@ public struct CustomerState: Entity, Equatable {
     public struct Soft: Sendable, Equatable {}
 
     public static var kind: EntityKind { .customer }
-    public static var rests: Bool { true }
+    public static var passivates: Bool { true }
     /// Journey events matter mainly to the next conversation, so they can wait for a batch. A read in the meantime
     /// still sees them.
     public static var batchDelay: TimeSpan { .milliseconds(500) }

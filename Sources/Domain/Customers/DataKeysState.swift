@@ -9,7 +9,7 @@ public struct DataKeysState: Entity, Equatable {
     public struct Soft: Sendable, Equatable {}
 
     public static var kind: EntityKind { .keys }
-    public static var rests: Bool { true }
+    public static var passivates: Bool { true }
     public static var dueCommand: DataKeysCommand { .due }
     public static func recoveredCommand(_ shard: ShardID) -> DataKeysCommand { .due }
     public static func freshSoft() -> Soft { Soft() }

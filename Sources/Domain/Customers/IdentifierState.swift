@@ -9,7 +9,7 @@ public struct IdentifierState: Entity, Equatable {
     public struct Soft: Sendable, Equatable {}
 
     public static var kind: EntityKind { .identifier }
-    public static var rests: Bool { true }
+    public static var passivates: Bool { true }
     public static var dueCommand: IdentifierCommand { .holders }
     public static func recoveredCommand(_ shard: ShardID) -> IdentifierCommand { .recovered(shard) }
     public static func freshSoft() -> Soft { Soft() }

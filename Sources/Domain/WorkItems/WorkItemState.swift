@@ -10,7 +10,7 @@ public struct WorkItemState: Entity, Equatable {
     public typealias Soft = ConversationState.Soft
 
     public static var kind: EntityKind { .workItem }
-    public static var rests: Bool { true }
+    public static var passivates: Bool { true }
     public static var hasPacedTimers: Bool { true }
     public static var dueCommand: WorkItemCommand { .due }
     public static func recoveredCommand(_ shard: ShardID) -> WorkItemCommand { .conversation(.recovered(shard)) }

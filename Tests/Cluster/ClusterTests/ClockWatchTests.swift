@@ -12,7 +12,7 @@ import Testing
             let now = start + .seconds(Int64(second))
             for (number, offset) in offsets.enumerated() {
                 for delay in delays {
-                    watch.hear(now + .milliseconds(offset - delay), of: NodeID("p\(number)"), at: now)
+                    watch.record(now + .milliseconds(offset - delay), of: NodeID("p\(number)"), at: now)
                 }
             }
         }
@@ -34,7 +34,7 @@ import Testing
         #expect(watch.isOff)
         for second in 20..<40 as Range<Int64> {
             let now = start + .seconds(second)
-            watch.hear(now + .seconds(5), of: NodeID("p0"), at: now)
+            watch.record(now + .seconds(5), of: NodeID("p0"), at: now)
             watch.judge(nodes: 3, at: now)
         }
         #expect(watch.isOff)
@@ -43,12 +43,14 @@ import Testing
     @Test func `clocks at the ends of time are only wrong`() {
         var watch = ClockWatch()
         for (peer, clock) in [("p0", Int64.min), ("p1", .min), ("p2", .max)] {
-            watch.hear(Instant(microseconds: clock), of: NodeID(peer), at: start)
+            watch.record(Instant(microseconds: clock), of: NodeID(peer), at: start)
         }
         watch.judge(nodes: 4, at: start)
         #expect(!watch.isOff, "two against two: the one nearer to this node's own clock is its own")
-        watch.hear(Instant(microseconds: .min), of: NodeID("p2"), at: start + .seconds(11))
-        for peer in ["p0", "p1"] { watch.hear(Instant(microseconds: .min), of: NodeID(peer), at: start + .seconds(11)) }
+        watch.record(Instant(microseconds: .min), of: NodeID("p2"), at: start + .seconds(11))
+        for peer in ["p0", "p1"] {
+            watch.record(Instant(microseconds: .min), of: NodeID(peer), at: start + .seconds(11))
+        }
         watch.judge(nodes: 4, at: start + .seconds(11))
         #expect(watch.isOff)
     }
@@ -75,7 +77,7 @@ import Testing
         for offset in [450, 390] as [Int64] {
             for second in 20..<60 as Range<Int64> {
                 let now = start + .seconds(offset == 450 ? second : second + 60)
-                for peer in ["p0", "p1"] { watch.hear(now + .milliseconds(offset), of: NodeID(peer), at: now) }
+                for peer in ["p0", "p1"] { watch.record(now + .milliseconds(offset), of: NodeID(peer), at: now) }
                 watch.judge(nodes: 3, at: now)
             }
             #expect(watch.isOff == (offset == 450))

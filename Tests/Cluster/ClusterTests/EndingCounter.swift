@@ -7,7 +7,7 @@ struct EndingCounter: Entity {
     struct Soft: Sendable {}
 
     static var kind: EntityKind { Counter.kind }
-    static var rests: Bool { true }
+    static var passivates: Bool { true }
     static var dueCommand: CounterCommand { .due }
     static func freshSoft() -> Soft { Soft() }
     static func recoveredCommand(_ shard: ShardID) -> CounterCommand { .recovered(shard) }

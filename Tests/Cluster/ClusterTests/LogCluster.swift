@@ -48,7 +48,7 @@ final class LogCluster: @unchecked Sendable {
             member.log = log
             for shard in map.groups(on: id) { log.open(shard) { member.take($0, of: shard) } }
             log.start(
-                send: { [weak self] in self?.send($0, from: id, to: $1) ?? false }, telling: ShardLogListener())
+                send: { [weak self] in self?.send($0, from: id, to: $1) ?? false }, notifying: ShardLogListener())
         }
         for one in map.nodes {
             for other in map.nodes where one != other { members[one]?.log?.linkChanged(other, isUp: true) }

@@ -19,7 +19,7 @@ import Testing
             ReplicatedLog.Settings(node: ids[3], map: map, seed: 1), recovered: .of([]), writer: TestWriter(),
             snapshotStorage: nil, loop: TestLoop(world: world), clock: SetClock(world: world))
         log.open(ShardID(0)) { _ in }
-        log.start(send: { _, _ in true }, telling: ShardLogListener())
+        log.start(send: { _, _ in true }, notifying: ShardLogListener())
         world.drain()
         return log
     }

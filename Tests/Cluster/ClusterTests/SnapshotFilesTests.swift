@@ -159,7 +159,7 @@ import Testing
                 let snapshot = snapshot(1_000, parts: 0..<3)
                 write(0..<3, to: &source)
                 try source.save(snapshot)
-                try source.archive.distrust(try #require(ArchiveName(level: 0, first: part)), group: 7)
+                try source.archive.quarantine(try #require(ArchiveName(level: 0, first: part)), group: 7)
                 #expect(throws: SnapshotError.archive(.missing(part: part))) {
                     try transfer(snapshot, from: &source, to: &target)
                 }

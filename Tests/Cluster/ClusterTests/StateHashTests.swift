@@ -7,7 +7,7 @@ import Testing
     /// Entities by number: their bytes, and whether they are at rest.
     private struct Model {
         var bytes: [Int: [UInt8]] = [:]
-        var resting: Set<Int> = []
+        var passivated: Set<Int> = []
         var hash = StateHash()
 
         func id(_ number: Int) -> EntityID { EntityID(.register, "r\(number)") }
@@ -20,12 +20,12 @@ import Testing
         /// The hash as one made anew from the same state has it.
         var fresh: UInt64 {
             var hash = StateHash()
-            for (number, bytes) in bytes { hash.add(id(number), bytes, isAtRest: number % 2 == 0) }
+            for (number, bytes) in bytes { hash.add(id(number), bytes, isPassivatable: number % 2 == 0) }
             return hash.value { _ in nil }
         }
 
         mutating func wake(_ number: Int) {
-            guard resting.remove(number) != nil, let bytes = bytes[number] else { return }
+            guard passivated.remove(number) != nil, let bytes = bytes[number] else { return }
             hash.wakes(id(number), bytes)
         }
     }
@@ -46,8 +46,8 @@ import Testing
                     model.hash.touch(model.id(number))
                     model.bytes[number] = [UInt8(truncatingIfNeeded: random.next()), UInt8(number)]
                 case 5, 6:
-                    guard let bytes = model.bytes[number], model.resting.insert(number).inserted else { continue }
-                    model.hash.rests(model.id(number), bytes)
+                    guard let bytes = model.bytes[number], model.passivated.insert(number).inserted else { continue }
+                    model.hash.passivates(model.id(number), bytes)
                 case 7: model.wake(number)
                 default: #expect(model.value() == model.fresh, "seed \(seed)")
                 }
@@ -66,7 +66,7 @@ import Testing
         one.bytes = [1: [2]]
         #expect(one.value() != before)
         var other = StateHash()
-        other.add(one.id(2), [1], isAtRest: true)
+        other.add(one.id(2), [1], isPassivatable: true)
         #expect(other.value { _ in nil } != before, "the same bytes at another entity")
     }
 

@@ -96,7 +96,7 @@ final class TestLog: ShardLog, @unchecked Sendable {
     let map: ShardMap
     private var durable: [ShardID: [[UInt8]]] = [:]
     private var waiting: [ShardID: [[UInt8]]] = [:]
-    private var tell: [ShardID: @Sendable (ShardLogEvent) -> Void] = [:]
+    private var onEvent: [ShardID: @Sendable (ShardLogEvent) -> Void] = [:]
     /// What shards have answered to ``askForState(of:)``.
     private(set) var states: [ShardID: (index: UInt64, state: [UInt8])] = [:]
     /// Snapshots from which shards begin when they are opened.
@@ -104,20 +104,20 @@ final class TestLog: ShardLog, @unchecked Sendable {
 
     init(map: ShardMap) { self.map = map }
 
-    func open(_ shard: ShardID, tell: @escaping @Sendable (ShardLogEvent) -> Void) {
-        self.tell[shard] = tell
+    func open(_ shard: ShardID, onEvent: @escaping @Sendable (ShardLogEvent) -> Void) {
+        self.onEvent[shard] = onEvent
         let base = bases[shard]
-        if let base { tell(.restored(index: base.index, state: base.state)) }
+        if let base { onEvent(.restored(index: base.index, state: base.state)) }
         let after = Int(base?.index ?? 0)
-        tell(.committed(entries(Array((durable[shard] ?? []).dropFirst(after)), after: after)))
-        tell(.leading(term: 1))
+        onEvent(.committed(entries(Array((durable[shard] ?? []).dropFirst(after)), after: after)))
+        onEvent(.leading(term: 1))
     }
 
     // MARK: snapshots
 
     /// Asks for the state after everything that is durable.
     func askForState(of shard: ShardID) {
-        tell[shard]?(.snapshotWanted(through: UInt64(durable[shard]?.count ?? 0)))
+        onEvent[shard]?(.snapshotWanted(through: UInt64(durable[shard]?.count ?? 0)))
     }
 
     func snapshot(_ state: CommittedState, of shard: ShardID, through index: UInt64) {
@@ -132,16 +132,16 @@ final class TestLog: ShardLog, @unchecked Sendable {
         guard let base = other.states[shard] else { return }
         durable[shard] = other.durable[shard]
         waiting[shard] = []
-        tell[shard]?(.following)
-        tell[shard]?(.restored(index: base.index, state: base.state))
-        tell[shard]?(.leading(term: 2))
+        onEvent[shard]?(.following)
+        onEvent[shard]?(.restored(index: base.index, state: base.state))
+        onEvent[shard]?(.leading(term: 2))
     }
 
     /// The leadership goes elsewhere.
-    func depose(_ shard: ShardID) { tell[shard]?(.following) }
+    func depose(_ shard: ShardID) { onEvent[shard]?(.following) }
 
     /// The leadership comes back, and nothing happened meanwhile.
-    func lead(_ shard: ShardID, term: UInt64) { tell[shard]?(.leading(term: term)) }
+    func lead(_ shard: ShardID, term: UInt64) { onEvent[shard]?(.leading(term: term)) }
 
     private func entries(_ records: [[UInt8]], after: Int) -> [CommittedRecord] {
         records.enumerated().map { CommittedRecord(index: UInt64(after + $0 + 1), term: 1, record: $1) }
@@ -169,7 +169,7 @@ final class TestLog: ShardLog, @unchecked Sendable {
             guard let next = waiting[shard]?.removeFirst() else { return }
             let known = durable[shard]?.count ?? 0
             durable[shard, default: []].append(next)
-            tell[shard]?(.committed(entries([next], after: known)))
+            onEvent[shard]?(.committed(entries([next], after: known)))
         }
     }
 
@@ -180,7 +180,7 @@ final class TestLog: ShardLog, @unchecked Sendable {
     /// The process is gone, and with it what was not durable.
     func crash() {
         waiting = [:]
-        tell = [:]
+        onEvent = [:]
     }
 
     func wipe() {
@@ -193,9 +193,9 @@ final class TestLog: ShardLog, @unchecked Sendable {
 ///
 /// Proof for `@unchecked Sendable`: used only through a ``TestWorld``, by one synchronous test.
 final class Answer: @unchecked Sendable {
-    private(set) var results: [Result<CallAnswer, CallError>] = []
+    private(set) var results: [Result<CallReply, CallError>] = []
 
-    func take(_ result: Result<CallAnswer, CallError>) { results.append(result) }
+    func take(_ result: Result<CallReply, CallError>) { results.append(result) }
 
     var isOpen: Bool { results.isEmpty }
 

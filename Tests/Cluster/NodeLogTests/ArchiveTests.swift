@@ -74,7 +74,7 @@ import Testing
         let parts = Parts(20)
         let store = store(parts, on: disk)
         // One file has the first eight, one the next; the tenth goes on its own only with its neighbours.
-        try store.letGo(before: 10, group: Self.group)
+        try store.drop(before: 10, group: Self.group)
         #expect(try store.names(group: Self.group).first?.parts == 8..<16)
         #expect(try store.missing(group: Self.group, of: 10..<20) == nil)
         #expect(try store.missing(group: Self.group, of: 7..<20) == 7)
@@ -167,7 +167,7 @@ import Testing
             var store = ArchiveStore(disk)
             let name = try #require(try store.names(group: Self.group).first)
             #expect(throws: ArchiveError.self) { try store.verify(name, group: Self.group) }
-            try store.distrust(name, group: Self.group)
+            try store.quarantine(name, group: Self.group)
             #expect(try store.missing(group: Self.group, of: 0..<9) == 0)
             var reader = ArchiveReader(disk)
             #expect(throws: ArchiveError.missing(part: 0)) {

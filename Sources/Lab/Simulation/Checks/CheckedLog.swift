@@ -161,14 +161,14 @@ final class CheckedLog: ShardLog, @unchecked Sendable {
         self.ledger = ledger
     }
 
-    func open(_ shard: ShardID, tell: @escaping @Sendable (ShardLogEvent) -> Void) {
+    func open(_ shard: ShardID, onEvent: @escaping @Sendable (ShardLogEvent) -> Void) {
         // Avoid a reference cycle: a crashed node is never stopped, so nothing would break it.
         log.open(shard) { [weak self] event in
-            guard let self else { return tell(event) }
+            guard let self else { return onEvent(event) }
             check(event, of: shard)
             // The run ends at its next check. A shard that received more events from a broken log would crash the
             // process first.
-            if ledger.violation == nil { tell(event) }
+            if ledger.violation == nil { onEvent(event) }
         }
     }
 
@@ -211,8 +211,8 @@ final class CheckedLog: ShardLog, @unchecked Sendable {
         log.denied(shard, by: node, leader: leader)
     }
 
-    func start(send: @escaping @Sendable (Frame, NodeID) -> Bool, telling listener: ShardLogListener) {
-        log.start(send: send, telling: listener)
+    func start(send: @escaping @Sendable (Frame, NodeID) -> Bool, notifying listener: ShardLogListener) {
+        log.start(send: send, notifying: listener)
     }
 
     func follow(_ map: ShardMap) { log.follow(map) }

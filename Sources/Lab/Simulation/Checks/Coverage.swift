@@ -105,7 +105,7 @@ struct Counted<E: Entity>: Entity {
 
     static var kind: EntityKind { E.kind }
     static var isLogged: Bool { E.isLogged }
-    static var rests: Bool { E.rests }
+    static var passivates: Bool { E.passivates }
     static var hasPacedTimers: Bool { E.hasPacedTimers }
     static var batchDelay: TimeSpan { E.batchDelay }
     static var dueCommand: Command { E.dueCommand }

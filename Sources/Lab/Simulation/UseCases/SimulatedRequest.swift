@@ -14,7 +14,7 @@ final class SimulatedRequest: CallPort, @unchecked Sendable {
         case abort
     }
 
-    private typealias Completion = @Sendable (Result<CallAnswer, CallError>) -> Void
+    private typealias Completion = @Sendable (Result<CallReply, CallError>) -> Void
 
     private static let crashPoll = TimeSpan.milliseconds(200)
 
@@ -36,14 +36,14 @@ final class SimulatedRequest: CallPort, @unchecked Sendable {
 
     func submit(
         _ command: any EntityCommand, to entity: EntityID, context: CallContext,
-        complete: @escaping @Sendable (Result<CallAnswer, CallError>) -> Void
+        complete: @escaping @Sendable (Result<CallReply, CallError>) -> Void
     ) {
         call(complete) { [node] in node.submit(command, to: entity, context: context, complete: $0) }
     }
 
     func submitList(
         _ kind: EntityKind, after: String, _ list: KeyList.Request, on shardID: ShardID, trace: TraceContext,
-        complete: @escaping @Sendable (Result<CallAnswer, CallError>) -> Void
+        complete: @escaping @Sendable (Result<CallReply, CallError>) -> Void
     ) {
         call(complete) { [node] in node.submitList(kind, after: after, list, on: shardID, trace: trace, complete: $0) }
     }
@@ -54,7 +54,7 @@ final class SimulatedRequest: CallPort, @unchecked Sendable {
         world.after(.zero, in: life) { [self] in
             guard isRunning else { return }
             let fault = nextFault()
-            let reply: @Sendable (Result<CallAnswer, CallError>) -> Void = { [self] in
+            let reply: @Sendable (Result<CallReply, CallError>) -> Void = { [self] in
                 if resume(index) { complete($0) }
             }
             let lost = CallError.outcomeUnknown("lost by the simulator")

@@ -17,7 +17,9 @@ public final class VolatileLog: ShardLog {
         last = Mutex([UInt64](repeating: 0, count: map.groupCount))
     }
 
-    public func open(_ shard: ShardID, tell: @escaping @Sendable (ShardLogEvent) -> Void) { tell(.leading(term: 1)) }
+    public func open(_ shard: ShardID, onEvent: @escaping @Sendable (ShardLogEvent) -> Void) {
+        onEvent(.leading(term: 1))
+    }
 
     public func append(_ record: [UInt8], to shard: ShardID, term: UInt64, isAwaited: Bool) -> UInt64? {
         last.withLock { last in

@@ -57,12 +57,12 @@ struct ArchivePiece: WireValue, Equatable {
 }
 
 /// Schedules the check and repair of shards' archives, one shard at a time.
-final class ArchiveMending: Sendable {
+final class ArchiveRepair: Sendable {
     /// The ticks between two checks. A check covers one shard, because it costs a directory listing.
     private static let ticks = 2
     private let state = Mutex((tick: 0, turn: 0, isBusy: false, urgent: [UInt32]()))
     /// The shards whose files are being verified.
-    let proving = Mutex<Set<ShardID>>([])
+    let verifying = Mutex<Set<ShardID>>([])
 
     /// Returns the shard to check, if a check is due. No other check starts until ``end()``.
     func begin(among shards: [Shard]) -> Shard? {
@@ -168,7 +168,7 @@ extension ClusterNode {
                     // The caller tries another replica. Archive repair fetches the missing file for this one.
                     complete(Self.answer(nil))
                     guard case .damaged(let name) = error else { return }
-                    snapshotStorage.run { $0.distrust(name, group: source.number) }
+                    snapshotStorage.run { $0.quarantine(name, group: source.number) }
                 }
             }
         }
@@ -229,37 +229,37 @@ extension ClusterNode {
     }
 
     /// Periodically checks that this node has all parts of an archive, and continues merging.
-    func mendArchives() {
-        if let shard = mending.begin(among: shardsInOrder) { mend(shard) }
+    func repairArchives() {
+        if let shard = archiveRepair.begin(among: shardsInOrder) { repair(shard) }
     }
 
     /// Verifies all archive files of a shard, yielding between files. Missing or damaged files are fetched soon after.
     /// - Parameter whole: called only if nothing is missing or damaged, and no other verification of the shard is
     ///   running.
-    func proveArchive(of id: ShardID, whole: @escaping @Sendable () -> Void) {
+    func verifyArchive(of id: ShardID, whole: @escaping @Sendable () -> Void) {
         guard let snapshotStorage = world.snapshotStorage else { return whole() }
-        guard let shard = shard(id), mending.proving.withLock({ $0.insert(id).inserted }) else { return }
+        guard let shard = shard(id), archiveRepair.verifying.withLock({ $0.insert(id).inserted }) else { return }
         @Sendable func end(isWhole: Bool) {
-            mending.proving.withLock { _ = $0.remove(id) }
+            archiveRepair.verifying.withLock { _ = $0.remove(id) }
             if isWhole { whole() }
         }
-        @Sendable func prove(_ ranges: [Range<UInt64>]) {
+        @Sendable func verify(_ ranges: [Range<UInt64>]) {
             guard let first = ranges.joined().first else { return end(isWhole: true) }
             snapshotStorage.run { files in
-                guard let next = files.prove(first, group: id.number) else { return end(isWhole: false) }
-                prove(ranges.map { $0.clamped(to: next..<UInt64.max) })
+                guard let next = files.verify(first, group: id.number) else { return end(isWhole: false) }
+                verify(ranges.map { $0.clamped(to: next..<UInt64.max) })
             }
         }
-        shard.enter { prove($0.archiveParts) }
+        shard.enter { verify($0.archiveParts) }
     }
 
-    private func mend(_ shard: Shard, from first: UInt64 = 0) {
-        guard let snapshotStorage = world.snapshotStorage else { return mending.end() }
+    private func repair(_ shard: Shard, from first: UInt64 = 0) {
+        guard let snapshotStorage = world.snapshotStorage else { return archiveRepair.end() }
         shard.enter { [weak self] entered in
             let (id, ranges) = (entered.id, entered.archiveParts)
             snapshotStorage.run { [weak self] files in
                 guard let self else { return }
-                mending.hurry(exchange(&files.lacking, with: []))
+                archiveRepair.hurry(exchange(&files.lacking, with: []))
                 files.tidy()
                 for parts in ranges {
                     if files.settle(group: id.number) { shard.enter { $0.isWritten(parts.upperBound - 1) } }
@@ -268,7 +268,7 @@ extension ClusterNode {
                 let missing = ranges.compactMap {
                     files.missingPart(group: id.number, of: $0.clamped(to: first..<UInt64.max))
                 }
-                guard let part = missing.first else { return mending.end() }
+                guard let part = missing.first else { return archiveRepair.end() }
                 let map = map
                 fetch(part, of: shard, at: 0, from: map.nodes.filter { $0 != self.id && map.hosts($0, id) }[...])
             }
@@ -277,14 +277,14 @@ extension ClusterNode {
 
     /// Fetches the file that contains a part from the first of these peers that has it.
     private func fetch(_ part: UInt64, of shard: Shard, at offset: UInt64, from peers: ArraySlice<NodeID>) {
-        guard let snapshotStorage = world.snapshotStorage else { return mending.end() }
+        guard let snapshotStorage = world.snapshotStorage else { return archiveRepair.end() }
         guard let peer = peers.first else {
             // No peer has this part. Skip it, so that later gaps are still repaired.
             return snapshotStorage.run { [weak self] files in
                 let later = try? files.archive.names(group: shard.id.number).first { $0.first > part }
                 let series = ArchiveSeries.allCases.first { $0.firstPart > part }
                 let next = [later?.first, series?.firstPart].compactMap(\.self).min()
-                if let next { self?.mend(shard, from: next) } else { self?.mending.end() }
+                if let next { self?.repair(shard, from: next) } else { self?.archiveRepair.end() }
             }
         }
         ask(.archiveFile(shard.id, part: part, offset: offset), of: peer) { [weak self] answer in
@@ -296,7 +296,7 @@ extension ClusterNode {
             snapshotStorage.run { files in
                 switch files.take(piece, at: offset, group: shard.id.number) {
                 case .next(let next): self.fetch(part, of: shard, at: next, from: peers)
-                case .complete: self.mend(shard, from: part + 1)
+                case .complete: self.repair(shard, from: part + 1)
                 case .failed: self.fetch(part, of: shard, at: 0, from: peers.dropFirst())
                 }
             }

@@ -23,8 +23,8 @@ extension ClusterNode {
         figures.log = log
         figures.disk = world.disk()
         figures.membership = membership.figures
-        calls.tell(&figures.calls)
-        counts.tell(&figures.calls)
+        calls.fill(&figures.calls)
+        counts.fill(&figures.calls)
         figures.calls.tracesLeftOut = traces.leftOut
         figures.links = port.figures
         return figures

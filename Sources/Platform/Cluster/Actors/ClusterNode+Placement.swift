@@ -3,7 +3,7 @@ public import Primitives
 internal import Synchronization
 
 /// Allows one query for the shard map at a time, and remembers whether another was requested meanwhile.
-final class RegistryAsking: Sendable {
+final class MapQueryState: Sendable {
     private let state = Mutex((isInFlight: false, isRequestedAgain: false))
     private let turn = Atomic<Int>(0)
 
@@ -171,7 +171,7 @@ extension ClusterNode {
         guard stage == .settled, map.target(of: shard) == [id], map.replicas(of: shard) != [id] else { return report() }
         // The report makes all other replicas delete their files, so verify this copy first. The log repeats the report
         // until the map reflects it.
-        proveArchive(of: shard, whole: report)
+        verifyArchive(of: shard, whole: report)
     }
 
     /// Applies the new map that the log has adopted.

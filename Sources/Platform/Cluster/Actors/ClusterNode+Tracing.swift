@@ -7,8 +7,8 @@ extension ClusterNode {
     /// - Parameter caller: the caller's span.
     func traced(
         _ caller: TraceContext, _ input: CommandInput, to entity: EntityID, on shard: ShardID,
-        _ complete: @escaping @Sendable (Result<CallAnswer, CallError>) -> Void
-    ) -> @Sendable (Result<CallAnswer, CallError>) -> Void {
+        _ complete: @escaping @Sendable (Result<CallReply, CallError>) -> Void
+    ) -> @Sendable (Result<CallReply, CallError>) -> Void {
         guard caller.isTraced else { return complete }
         let arrived = world.clock.now
         return { [self] result in

@@ -81,10 +81,10 @@ public final class ClusterNode: Sendable {
     /// This node's view of which members are alive.
     public let membership: GossipDriver
     let calls: PendingCalls
-    let shards: Mutex<KeptShards>
+    let shards: Mutex<HostedShards>
     /// The newest shard map that this node knows.
     let currentMap: Mutex<ShardMap>
-    let registry = RegistryAsking()
+    let registry = MapQueryState()
     let missing: Mutex<MissingNodes> = Mutex(MissingNodes())
     let port: TransportPort
     let founding: Mutex<FoundingFormat>
@@ -95,7 +95,7 @@ public final class ClusterNode: Sendable {
     /// The number of span ids that this node has generated.
     let spans = Atomic<UInt64>(0)
     /// Finds and fetches missing archive files, one shard at a time.
-    let mending = ArchiveMending()
+    let archiveRepair = ArchiveRepair()
     let settling = Settling()
     let cachedFeedHeads = Mutex<(heads: EventPosition, time: Instant)?>(nil)
     private let links: Mutex<[NodeID: Set<LinkClass>]> = Mutex([:])
@@ -106,7 +106,7 @@ public final class ClusterNode: Sendable {
         self.settings = settings
         self.world = world
         calls = PendingCalls(from: StableHash.combine(world.seed, StableHash.of("calls")))
-        shards = Mutex(KeptShards(groupCount: settings.map.groupCount))
+        shards = Mutex(HostedShards(groupCount: settings.map.groupCount))
         currentMap = Mutex(settings.map)
         port = TransportPort(format: ActiveFormat(settings.storedFormat, store: settings.storeFormat))
         let others = settings.map.nodes.filter { $0 != settings.node }
@@ -144,7 +144,7 @@ public final class ClusterNode: Sendable {
                 let isBulk = frame.type == .snapshot || frame.type == .snapshotAnswer
                 return self?.send(frame, to: peer, on: isBulk ? .bulk : .control) ?? false
             },
-            telling: ShardLogListener(
+            notifying: ShardLogListener(
                 leadersChanged: { [weak self] shards in
                     self?.resumeStreams { shards.contains($0) }
                     self?.checkFounding()
@@ -192,7 +192,7 @@ public final class ClusterNode: Sendable {
             guard let self, !isStopped.load(ordering: .relaxed) else { return }
             calls.expire(at: world.clock.now)
             for shard in shardsInOrder { shard.enter { $0.input { $0.tick(at: $1) } } }
-            mendArchives()
+            repairArchives()
             checkFounding()
             scheduleTick()
         }
@@ -236,7 +236,7 @@ extension ClusterNode {
     /// Sends a command to an entity, on any node. `complete` is called exactly once, on any loop.
     public func submit(
         _ command: any EntityCommand, to entity: EntityID, context: CallContext = CallContext(),
-        complete: @escaping @Sendable (Result<CallAnswer, CallError>) -> Void
+        complete: @escaping @Sendable (Result<CallReply, CallError>) -> Void
     ) {
         let shardID = settings.map.shard(of: entity)
         guard let leader = leader(of: shardID) else { return complete(.failure(.notExecuted(.notConnected))) }
@@ -292,11 +292,11 @@ extension ClusterNode {
         case .archive(let part): keep(part, of: source)
         case .load(let entity, let entry, let key): load(entity, entry: entry, key: key, for: source)
         case .moved(let entity): shard(source)?.enter { $0.input { $0.serveWaiting(for: entity, at: $1) } }
-        case .goOn: reenter(to: source) { $0.goOn() }
-        case .goOnLater:
+        case .continueSnapshot: reenter(to: source) { $0.continueSnapshot() }
+        case .continueSnapshotLater:
             guard let shard = shard(source) else { return }
             shard.executor.loop.schedule(after: .milliseconds(1)) {
-                shard.enter { $0.input { core, _ in core.goOn() } }
+                shard.enter { $0.input { core, _ in core.continueSnapshot() } }
             }
         case .seal: reenter(to: source) { $0.seal() }
         case .restored(let index): events.restored(source, epoch: epoch, index: index)
@@ -312,7 +312,7 @@ extension ClusterNode {
     }
 
     /// Replies to another node's call.
-    func reply(_ result: Result<CallAnswer, CallError>, to peer: NodeID, request: UInt64, of source: ShardID) {
+    func reply(_ result: Result<CallReply, CallError>, to peer: NodeID, request: UInt64, of source: ShardID) {
         var payload = ReplyPayload.encode(result)
         if payload.count > Frame.maximumPayload {
             payload = ReplyPayload.encode(

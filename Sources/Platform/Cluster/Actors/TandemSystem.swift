@@ -79,17 +79,17 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
         throw CallError.malformed("a distributed method returns a reply")
     }
 
-    /// Makes one call, with retries (``CallTries``).
+    /// Makes one call, with retries (``CallRetries``).
     func perform<Res: EntityMessage>(
         _ command: any EntityCommand, on entity: EntityID, returning: Res.Type
     ) async throws -> Res {
         try FormatUnavailable.check(command, in: node.format)
         var context = CallContext.current
         let end = node.world.clock.now + context.timeout
-        var tries: CallTries?
+        var tries: CallRetries?
         while true {
             do { return try decode(try await once(command, entity, context)) } catch let error as CallError {
-                var counted = tries ?? CallTries(until: end, mayRepeat: command.isRepeatable || context.key != nil)
+                var counted = tries ?? CallRetries(until: end, mayRepeat: command.isRepeatable || context.key != nil)
                 let next = counted.next(after: error, at: node.world.clock.now)
                 tries = counted
                 switch next {
@@ -104,7 +104,7 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
 
     private func once(
         _ command: any EntityCommand, _ entity: EntityID, _ context: CallContext
-    ) async throws -> CallAnswer {
+    ) async throws -> CallReply {
         try await withUnsafeThrowingContinuation { continuation in
             port.submit(command, to: entity, context: context) { result in
                 continuation.resume(with: result.mapError { $0 as any Error })
@@ -112,7 +112,7 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
         }
     }
 
-    private func decode<Res: EntityMessage>(_ answer: CallAnswer) throws -> Res {
+    private func decode<Res: EntityMessage>(_ answer: CallReply) throws -> Res {
         switch answer {
         case .typed(let message):
             guard let reply = message as? Res else { throw CallError.unexpectedReply }

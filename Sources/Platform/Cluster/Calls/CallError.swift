@@ -90,7 +90,7 @@ public enum CommandInput: Sendable {
 }
 
 /// The reply to a call: typed if it was decided on this node, encoded if it comes from another.
-public enum CallAnswer: Sendable {
+public enum CallReply: Sendable {
     case typed(any EntityMessage)
     case bytes([UInt8])
 }
@@ -98,6 +98,6 @@ public enum CallAnswer: Sendable {
 /// The destination of a call's reply.
 public enum ReplySlot: Sendable {
     case nobody
-    case local(@Sendable (Result<CallAnswer, CallError>) -> Void)
+    case local(@Sendable (Result<CallReply, CallError>) -> Void)
     case remote(NodeID, request: UInt64)
 }

@@ -88,7 +88,7 @@ extension ClusterNode {
     private func list<List: EntityMessage>(
         of kind: EntityKind, after: String, _ request: KeyList.Request, on shard: ShardID, through port: any CallPort
     ) async throws -> List {
-        let answer: CallAnswer = try await withUnsafeThrowingContinuation { continuation in
+        let answer: CallReply = try await withUnsafeThrowingContinuation { continuation in
             let trace = CallContext.current.trace
             port.submitList(kind, after: after, request, on: shard, trace: trace) { result in
                 continuation.resume(with: result.mapError { $0 as any Error })
@@ -105,7 +105,7 @@ extension ClusterNode {
 
     package func submitList(
         _ kind: EntityKind, after: String, _ list: KeyList.Request, on shardID: ShardID, trace: TraceContext = .none,
-        complete: @escaping @Sendable (Result<CallAnswer, CallError>) -> Void
+        complete: @escaping @Sendable (Result<CallReply, CallError>) -> Void
     ) {
         guard let leader = leader(of: shardID) else { return complete(.failure(.notExecuted(.notConnected))) }
         if leader == id, let shard = shard(shardID) {

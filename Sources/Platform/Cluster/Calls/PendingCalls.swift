@@ -12,7 +12,7 @@ final class PendingCalls: Sendable {
     struct Call: Sendable {
         let peer: NodeID
         let deadline: Instant
-        let complete: @Sendable (Result<CallAnswer, CallError>) -> Void
+        let complete: @Sendable (Result<CallReply, CallError>) -> Void
     }
 
     private struct State {
@@ -51,7 +51,7 @@ final class PendingCalls: Sendable {
     }
 
     /// - Parameter peer: the sender of the reply. A reply from any node but the one that was called is ignored.
-    func end(_ request: UInt64, _ result: Result<CallAnswer, CallError>, from peer: NodeID? = nil) {
+    func end(_ request: UInt64, _ result: Result<CallReply, CallError>, from peer: NodeID? = nil) {
         state.withLock { $0.remove(request, of: peer) }?.complete(result)
     }
 
@@ -76,7 +76,7 @@ final class PendingCalls: Sendable {
     var count: Int { state.withLock { $0.calls.count } }
 
     /// Copies the counters into the node's metrics.
-    func tell(_ figures: inout CallFigures) {
+    func fill(_ figures: inout CallFigures) {
         let (underWay, windowsFull, unanswered) = state.withLock { ($0.calls.count, $0.windowsFull, $0.unanswered) }
         figures.underWay = UInt64(underWay)
         figures.windowsFull = windowsFull

@@ -149,7 +149,7 @@ public final class EventHub: Sendable {
             let encoded = batch.encoded
             for peer in peers { send(peer, frame(encoded, of: batch.shard, after: previous)) }
         }
-        give(receivers)
+        deliver(receivers)
     }
 
     /// - Parameter dropped: the index up to which the sender has dropped or omitted batches. It travels in the trace
@@ -212,7 +212,7 @@ public final class EventHub: Sendable {
             guard dropped > (isSame ? line.last : 0) else { return (true, []) }
             return (true, Self.jump(batch.shard, epoch: batch.epoch, to: dropped, in: &state))
         }
-        give(receivers)
+        deliver(receivers)
         // Otherwise a batch was dropped in transit. Subscribe again from the last known position.
         if isNext { return take(batch) }
         let shouldResubscribe = state.withLock { state -> Bool in
@@ -248,15 +248,15 @@ public final class EventHub: Sendable {
         }
     }
 
-    private typealias Receiver = (id: UInt64, give: @Sendable (Item) -> Bool, item: Item)
+    private typealias Receiver = (id: UInt64, deliver: @Sendable (Item) -> Bool, item: Item)
 
     private func take(_ batch: EventBatch) {
         let retained = EventBatch.encodeRetained(batch.notices)
-        give(state.withLock { Self.take(batch, retained: retained, into: &$0) })
+        deliver(state.withLock { Self.take(batch, retained: retained, into: &$0) })
     }
 
-    private func give(_ receivers: [Receiver]) {
-        for (id, give, item) in receivers where !give(item) { stopReading(id) }
+    private func deliver(_ receivers: [Receiver]) {
+        for (id, deliver, item) in receivers where !deliver(item) { stopReading(id) }
     }
 
     private static func take(_ batch: EventBatch, retained: [UInt8], into state: inout State) -> [Receiver] {
@@ -265,7 +265,7 @@ public final class EventHub: Sendable {
         state.readers.visit(batch.shard) { id, reader in
             if reader.position.covers(batch.shard, epoch: batch.epoch, index: batch.index) { return }
             reader.position.advance(to: batch)
-            receivers.append((id, reader.give, .batch(batch, reader.position)))
+            receivers.append((id, reader.deliver, .batch(batch, reader.position)))
         }
         return receivers
     }
@@ -273,7 +273,7 @@ public final class EventHub: Sendable {
     /// Handles a local shard that resumes from a snapshot. The events up to `index` are unknown here, so readers get a
     /// reset.
     func restored(_ shard: ShardID, epoch: UInt64, index: UInt64) {
-        give(
+        deliver(
             state.withLock { state in
                 let known = state.lines[shard]
                 guard known?.epoch != epoch || known?.last ?? 0 < index else { return [] }
@@ -289,7 +289,7 @@ public final class EventHub: Sendable {
             // A reader that is already past the index has missed nothing.
             if reader.position.covers(shard, epoch: epoch, index: index) { return }
             reader.position.places[shard] = .init(epoch: epoch, index: index)
-            receivers.append((id, reader.give, .reset(reader.position)))
+            receivers.append((id, reader.deliver, .reset(reader.position)))
         }
         return receivers
     }
@@ -297,11 +297,11 @@ public final class EventHub: Sendable {
     /// Handles a restarted subscription to a peer. Events that are not retained may have been missed, so readers get a
     /// reset.
     func relinked(_ peer: NodeID) {
-        give(
+        deliver(
             state.withLock { state in
                 let fed = state.lines.keys.filter { feeder(of: $0) == peer }
                 return state.readers.all.compactMap { id, reader in
-                    fed.contains(where: reader.wants) ? (id, reader.give, .reset(reader.position)) : nil
+                    fed.contains(where: reader.wants) ? (id, reader.deliver, .reset(reader.position)) : nil
                 }
             })
     }
@@ -309,10 +309,10 @@ public final class EventHub: Sendable {
     /// Subscribes to the events of some shards, after a position or from now on.
     /// - Parameters:
     ///   - shards: nil for all shards.
-    ///   - give: called in order, outside any lock of the caller. It returns false to unsubscribe.
+    ///   - deliver: called in order, outside any lock of the caller. It returns false to unsubscribe.
     /// - Returns: an id for ``stopReading(_:)``.
     public func read(
-        _ shards: Set<ShardID>?, after: EventPosition?, give: @escaping @Sendable (Item) -> Bool
+        _ shards: Set<ShardID>?, after: EventPosition?, deliver: @escaping @Sendable (Item) -> Bool
     ) -> UInt64 {
         let (id, missed) = state.withLock { state -> (UInt64, [Item]) in
             var position = EventPosition()
@@ -332,12 +332,12 @@ public final class EventHub: Sendable {
                     position.places[shard] = place
                 }
             }
-            let id = state.readers.add(.init(shards: shards, position: position, give: give))
+            let id = state.readers.add(.init(shards: shards, position: position, deliver: deliver))
             // Replaying more than the reader's limit would only disconnect it again.
             isReset = isReset || missed.count > Self.readerLimit
             return (id, isReset ? [.reset(position)] : replay(missed, from: after))
         }
-        for item in missed where !give(item) {
+        for item in missed where !deliver(item) {
             stopReading(id)
             break
         }

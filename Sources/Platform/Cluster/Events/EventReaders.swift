@@ -6,7 +6,7 @@ struct EventReaders {
         /// Nil means all shards.
         let shards: Set<ShardID>?
         var position: EventPosition
-        let give: @Sendable (EventHub.Item) -> Bool
+        let deliver: @Sendable (EventHub.Item) -> Bool
 
         func wants(_ shard: ShardID) -> Bool { shards?.contains(shard) ?? true }
     }

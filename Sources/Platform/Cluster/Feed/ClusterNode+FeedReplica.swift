@@ -31,7 +31,7 @@ extension ClusterNode {
                         complete(.unavailable)
                         // Archive repair then fetches the file from another replica.
                         if case .damaged(let name) = error {
-                            snapshotStorage.run { $0.distrust(name, group: query.shard) }
+                            snapshotStorage.run { $0.quarantine(name, group: query.shard) }
                         }
                     }
                 }

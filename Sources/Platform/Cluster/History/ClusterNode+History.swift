@@ -59,7 +59,7 @@ extension ClusterNode {
                     complete([])
                     // Archive repair then fetches the file from another replica.
                     if case .damaged(let name) = error {
-                        snapshotStorage.run { $0.distrust(name, group: source.number) }
+                        snapshotStorage.run { $0.quarantine(name, group: source.number) }
                     }
                 }
             }

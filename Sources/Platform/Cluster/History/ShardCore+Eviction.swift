@@ -15,7 +15,7 @@ extension ShardCore {
         guard isLeading, overlay.format >= .v24 else { return }
         retryWaiting(at: clock)
         guard let history = settings.history, overlay.moving.count < Self.batch.entities else { return }
-        if history.evictAfter < ClusterNode.tick * Int64(Self.ticksBeforeRest) { refreshIndexes() }
+        if history.evictAfter < ClusterNode.tick * Int64(Self.ticksBeforePassivation) { refreshIndexes() }
         evict(endedBy: clock + history.evictAfter * -1, at: clock)
         guard let retention = history.retention, unwrittenCount(of: .feed) < Self.unwrittenFeedLimit else { return }
         for entity in state.history.stubs.entities(endedBefore: clock + retention * -1, limit: Self.batch.entities)
@@ -100,12 +100,12 @@ extension ShardCore {
 
     private func isIdle(_ entity: EntityID) -> Bool {
         indexes.stale[entity] == nil && !overlay.moving.contains(entity) && !hasWaitingInput(entity)
-            && awake(entity)?.isAtRest != false
+            && active(entity)?.isPassivatable != false
     }
 
     private func eviction(of entity: EntityID) -> HistoryChange? {
         guard let resident = cells[entity] else { return nil }
-        let (cell, bytes) = (resident.awakened(entity.key), resident.encoded)
+        let (cell, bytes) = (resident.activated(entity.key), resident.encoded)
         let value = cell.committed
         guard let lifetime = value.lifetime, cell.nextDue == nil, bytes.count <= Self.largestEvictedState else {
             return nil

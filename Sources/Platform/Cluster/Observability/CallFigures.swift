@@ -55,10 +55,10 @@ final class CallCounts: Sendable {
     }
 
     /// Counts a repeat of a request that is completed or in progress.
-    func answeredAgain() { repeated.add(1, ordering: .relaxed) }
+    func countRepeat() { repeated.add(1, ordering: .relaxed) }
 
     /// Copies the counters into the node's metrics.
-    func tell(_ figures: inout CallFigures) {
+    func fill(_ figures: inout CallFigures) {
         figures.overloaded = UInt64(overloaded.load(ordering: .relaxed))
         figures.expired = UInt64(expired.load(ordering: .relaxed))
         figures.repeated = UInt64(repeated.load(ordering: .relaxed))

@@ -5,12 +5,12 @@ package protocol CallPort: Sendable {
     /// Sends a command once, and calls `complete` exactly once.
     func submit(
         _ command: any EntityCommand, to entity: EntityID, context: CallContext,
-        complete: @escaping @Sendable (Result<CallAnswer, CallError>) -> Void)
+        complete: @escaping @Sendable (Result<CallReply, CallError>) -> Void)
 
     /// Queries the keys of one shard once, and calls `complete` exactly once.
     func submitList(
         _ kind: EntityKind, after: String, _ list: KeyList.Request, on shardID: ShardID, trace: TraceContext,
-        complete: @escaping @Sendable (Result<CallAnswer, CallError>) -> Void
+        complete: @escaping @Sendable (Result<CallReply, CallError>) -> Void
     )
 
     /// Runs `work` after at least `delay`.

@@ -84,8 +84,8 @@ public struct CommittedState: Sendable, Equatable {
 /// Orders and stores the records of shards. It is either a single copy in memory or the replicated log.
 public protocol ShardLog: AnyObject, Sendable {
     /// Opens a shard. The shard first receives its committed records, and leads only after a `leading` event.
-    /// - Parameter tell: receives the events in order, on any loop.
-    func open(_ shard: ShardID, tell: @escaping @Sendable (ShardLogEvent) -> Void)
+    /// - Parameter onEvent: receives the events in order, on any loop.
+    func open(_ shard: ShardID, onEvent: @escaping @Sendable (ShardLogEvent) -> Void)
 
     /// Appends a record for the leader of this term. If the replica no longer leads, nothing is appended and it gets a
     /// `following` event.
@@ -114,7 +114,7 @@ public protocol ShardLog: AnyObject, Sendable {
     /// Starts the log. A log with a single copy does not need this.
     /// - Parameter send: sends a frame to another node. Snapshots use the bulk link, and everything else the control
     ///   link.
-    func start(send: @escaping @Sendable (Frame, NodeID) -> Bool, telling listener: ShardLogListener)
+    func start(send: @escaping @Sendable (Frame, NodeID) -> Bool, notifying listener: ShardLogListener)
     /// Adopts a map from the registry, if it is newer than the current one.
     func follow(_ map: ShardMap)
     /// Stops the log. No further events are delivered.
@@ -139,11 +139,11 @@ public protocol ShardLog: AnyObject, Sendable {
     /// Transfers the leadership of a shard to another of its nodes, if that node is nearly up to date and has responded
     /// recently. Otherwise does nothing.
     /// - Parameter begun: receives whether the transfer has started, on any loop.
-    func transfer(_ shard: ShardID, to heir: NodeID, begun: @escaping @Sendable (Bool) -> Void)
+    func transfer(_ shard: ShardID, to successor: NodeID, begun: @escaping @Sendable (Bool) -> Void)
 }
 
 extension ShardLog {
-    public func start(send: @escaping @Sendable (Frame, NodeID) -> Bool, telling listener: ShardLogListener) {}
+    public func start(send: @escaping @Sendable (Frame, NodeID) -> Bool, notifying listener: ShardLogListener) {}
     public func follow(_ map: ShardMap) {}
     public func stop() {}
     public func snapshot(_ state: CommittedState, of shard: ShardID, through index: UInt64) {}
@@ -157,5 +157,7 @@ extension ShardLog {
     public func drain() {}
     public func report(_ body: @escaping @Sendable ([ShardReport]) -> Void) { body([]) }
     public func figures(_ body: @escaping @Sendable (LogFigures) -> Void) { body(LogFigures()) }
-    public func transfer(_ shard: ShardID, to heir: NodeID, begun: @escaping @Sendable (Bool) -> Void) { begun(false) }
+    public func transfer(_ shard: ShardID, to successor: NodeID, begun: @escaping @Sendable (Bool) -> Void) {
+        begun(false)
+    }
 }

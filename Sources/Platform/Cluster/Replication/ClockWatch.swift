@@ -26,7 +26,7 @@ package struct ClockWatch {
     package init() {}
 
     /// Records the time in a peer's message.
-    package mutating func hear(_ clock: Instant, of peer: NodeID, at now: Instant) {
+    package mutating func record(_ clock: Instant, of peer: NodeID, at now: Instant) {
         let sample = clock - now
         guard var samples = peers[peer], now - samples.began < Self.window + Self.window else {
             peers[peer] = Samples(newest: sample, before: nil, began: now)

@@ -22,7 +22,7 @@ struct LeaderTable: Sendable {
     subscript(group: ShardID) -> NodeID? { reported[Int(group.number)] ?? guessed[Int(group.number)] }
 
     /// Records the leader that a local replica reports, or that it knows none.
-    mutating func hear(_ leader: NodeID?, of group: ShardID) { reported[Int(group.number)] = leader }
+    mutating func record(_ leader: NodeID?, of group: ShardID) { reported[Int(group.number)] = leader }
 
     /// Brings the guess in line with the map.
     /// - Parameter counts: whether a local replica is a member of the group, and therefore learns its leader.

@@ -68,12 +68,12 @@ extension RaftDriver {
     }
 
     /// Periodically checks the leadership of all groups.
-    func lookAtLeaders(_ now: Instant) {
+    func checkLeaders(_ now: Instant) {
         guard ticks % (isDraining ? Self.drainTicks : Self.balanceTicks) == 0 else { return }
         clockWatch.judge(nodes: map.members.count, at: now)
         review()
         var begun = 0
-        for case .some(let group) in groups where group.tell != nil {
+        for case .some(let group) in groups where group.onEvent != nil {
             let hasLeader = group.raft.leader != nil
             group.leaderlessSince = hasLeader ? nil : group.leaderlessSince ?? ticks
             let isLongLeaderless = group.leaderlessSince.map { ticks - $0 >= Self.leaderlessTicks } ?? false
@@ -81,19 +81,19 @@ extension RaftDriver {
             if group.raft.mayCampaign != mayCampaign { group.raft.mayCampaign = mayCampaign }
             if group.leadingTerm != group.seenLeading {
                 group.seenLeading = group.leadingTerm
-                group.unwell = [:]
+                group.unhealthyPeers = [:]
                 // A fit leader stays for a while, to prevent flapping. Any new leader first waits to learn its peers'
                 // health.
                 group.transferAt = max(group.transferAt, ticks + (fitness == .fit ? Self.stayTicks : Self.balanceTicks))
             }
             guard begun < Self.transfersPerCheck, group.leadingTerm != nil, ticks >= group.transferAt else { continue }
-            guard let heir = heir(of: group) else {
+            guard let successor = successor(of: group) else {
                 if isAwaited(group), renewTerm(of: group) { begun += 1 }
                 continue
             }
             group.transfers += 1
             group.transferAt = ticks + (fitness == .fit ? Self.preferredRetryTicks : Self.nextSuccessorTicks)
-            if transfer(group.shard, to: heir) { begun += 1 }
+            if transfer(group.shard, to: successor) { begun += 1 }
         }
     }
 
@@ -101,7 +101,8 @@ extension RaftDriver {
     /// fit to lead.
     /// - Returns: false if this replica might not be re-elected.
     private func renewTerm(of group: ReplicaGroup) -> Bool {
-        let voters = group.nodes.filter { isSteadilyLinked($0) && group.unwell[$0] == nil }.compactMap(group.replica)
+        let voters = group.nodes.filter { isSteadilyLinked($0) && group.unhealthyPeers[$0] == nil }.compactMap(
+            group.replica)
         var isBegun = false
         touch(group) { isBegun = $0.raft.renewTerm(countingOn: voters.contains) }
         guard isBegun else { return false }
@@ -116,21 +117,23 @@ extension RaftDriver {
     }
 
     /// Returns the node that should lead instead of this one, if any.
-    private func heir(of group: ReplicaGroup) -> NodeID? {
-        let heirs = group.nodes.filter { isSteadilyLinked($0) && peerFitness[$0] != .unfit && group.unwell[$0] == nil }
-        guard !heirs.isEmpty else { return nil }
+    private func successor(of group: ReplicaGroup) -> NodeID? {
+        let successors = group.nodes.filter {
+            isSteadilyLinked($0) && peerFitness[$0] != .unfit && group.unhealthyPeers[$0] == nil
+        }
+        guard !successors.isEmpty else { return nil }
         // Rotate through the candidates, because one that did not take over may be hung.
-        guard isOnDuty else { return heirs[group.transfers % heirs.count] }
-        let reached = heirs.filter { peerFitness[$0] != .partlyReached }
+        guard isOnDuty else { return successors[group.transfers % successors.count] }
+        let reached = successors.filter { peerFitness[$0] != .partlyReached }
         if fitness == .partlyReached, !reached.isEmpty { return reached[group.transfers % reached.count] }
-        if isAwaited(group) { return heirs.last }
+        if isAwaited(group) { return successors.last }
         return reached.first == group.nodes.first ? reached.first : nil
     }
 
     /// Whether a repaired replica has caught up and now waits for a new term. Once it has written an entry of a later
     /// term, it is intact and counts in elections again.
     private func isAwaited(_ group: ReplicaGroup) -> Bool {
-        group.unwell.contains { peer, health in
+        group.unhealthyPeers.contains { peer, health in
             health.contains(.awaitsTerm) && (group.replica(on: peer).map { group.raft.isCaughtUp($0) } ?? false)
         }
     }
@@ -142,14 +145,14 @@ extension RaftDriver {
 
     /// Starts a leadership transfer.
     /// - Returns: false if this node does not lead the group, or the successor is not ready.
-    @discardableResult func transfer(_ shard: ShardID, to heir: NodeID) -> Bool {
-        guard heir != settings.node else { return false }
+    @discardableResult func transfer(_ shard: ShardID, to successor: NodeID) -> Bool {
+        guard successor != settings.node else { return false }
         var isBegun = false
         touch(shard) { group in
             // An unfit node ignores the transfer while another node is fit, and proposals would wait until it times
             // out.
-            let wouldIgnore = peerFitness[heir] == .unfit && (isOnDuty || hasFitPeer(group))
-            guard !wouldIgnore, let target = group.replica(on: heir) else { return }
+            let wouldIgnore = peerFitness[successor] == .unfit && (isOnDuty || hasFitPeer(group))
+            guard !wouldIgnore, let target = group.replica(on: successor) else { return }
             isBegun = (try? group.raft.transferLeadership(to: target)) != nil
         }
         return isBegun

@@ -17,7 +17,7 @@ extension RaftDriver {
         // A group with a leader needs no finer resolution than a heartbeat, and most groups only count. A group without
         // a leader gets every tick, so that candidates do not all time out at once.
         let isBeat = ticks % heartbeat == 0
-        for case .some(let group) in groups where group.tell != nil {
+        for case .some(let group) in groups where group.onEvent != nil {
             if group.raft.leader == nil {
                 touch(group) { $0.raft.tick(count) }
             } else if isBeat {
@@ -26,11 +26,11 @@ extension RaftDriver {
         }
         if isBeat { owed = 0 }
         if ticks % (2 * heartbeat) == 0 { beat() }
-        lookAtLeaders(now)
+        checkLeaders(now)
         place()
         campaign()
         tickSnapshots(now)
-        if spaceUnderWay == 0 { isRefused = false }
+        if spaceWritesInFlight == 0 { isRefused = false }
         submit()
         flush()
         loop.schedule(after: settings.tick) { [weak self] in self?.tick() }
@@ -107,8 +107,8 @@ extension RaftDriver {
             touch(group) { $0.raft.peerLost(lost, campaigning: false) }
             guard isLed else { continue }
             if settings.planted == .leadOnGossip { touch(group) { $0.leadUnasked() } }
-            let heirs = group.nodes.filter { $0 != peer && ($0 == settings.node || links.contains($0)) }
-            if heirs.first == settings.node { campaigns.append(group.shard) }
+            let successors = group.nodes.filter { $0 != peer && ($0 == settings.node || links.contains($0)) }
+            if successors.first == settings.node { campaigns.append(group.shard) }
         }
     }
 
@@ -123,7 +123,7 @@ extension RaftDriver {
     private func beat() {
         var leading: [ReplicaGroup] = []
         leading.reserveCapacity(groups.count)
-        for case .some(let group) in groups where group.raft.role == .leader && group.tell != nil {
+        for case .some(let group) in groups where group.raft.role == .leader && group.onEvent != nil {
             leading.append(group)
         }
         var led: [BeatPayload.Item] = []
@@ -153,8 +153,8 @@ extension RaftDriver {
                 touch(item.shard) { group in
                     guard let name = group.replica(on: peer) else { return }
                     group.raft.vouch(follower: name, term: item.term)
-                    if item.health.isEmpty, group.unwell.isEmpty { return }
-                    group.unwell[peer] = item.health.isEmpty ? nil : item.health
+                    if item.health.isEmpty, group.unhealthyPeers.isEmpty { return }
+                    group.unhealthyPeers[peer] = item.health.isEmpty ? nil : item.health
                 }
             }
         case .snapshot:
@@ -174,12 +174,12 @@ extension RaftDriver {
     }
 
     func isOpen(_ shard: ShardID) -> Bool {
-        shard.number < groups.count && groups[Int(shard.number)]?.tell != nil
+        shard.number < groups.count && groups[Int(shard.number)]?.onEvent != nil
     }
 
     private func answerBeat(_ frame: Frame, from peer: NodeID) {
         guard let payload = try? BeatPayload(decoding: frame.payload) else { return }
-        clockWatch.hear(payload.clock, of: peer, at: clock.now)
+        clockWatch.record(payload.clock, of: peer, at: clock.now)
         peerFitness[peer] = payload.fitness
         var followed: [BeatPayload.Item] = []
         followed.reserveCapacity(payload.items.count)

@@ -29,14 +29,14 @@ extension RaftDriver {
     }
 
     private func keep(_ next: ShardMap, on snapshotStorage: any SnapshotStorage) {
-        let give = give
+        let enqueue = enqueue
         snapshotStorage.run { files in
             // If the disk is full, the next poll of the registry retries.
             do {
                 try files.keep(next)
-                give(.kept(next))
+                enqueue(.kept(next))
             } catch {
-                give(.kept(nil))
+                enqueue(.kept(nil))
             }
         }
     }
@@ -96,20 +96,20 @@ extension RaftDriver {
             else { continue }
             opened.append(shard)
         }
-        guard !opened.isEmpty || !closed.isEmpty || map.epoch > toldEpoch else { return }
-        toldEpoch = map.epoch
+        guard !opened.isEmpty || !closed.isEmpty || map.epoch > reportedEpoch else { return }
+        reportedEpoch = map.epoch
         placed(Placing(map: map, opened: opened, closed: closed))
     }
 
     private func forget(_ shard: ShardID, _ replica: ReplicaID) {
-        writesUnderWay[Int(shard.number)] += 1
+        writesInFlight[Int(shard.number)] += 1
         writes.add(.forget(group: shard.number))
         writes.tokens.append((shard, replica, .nothing))
     }
 
     private func hasNoWorkInFlight(_ shard: ShardID) -> Bool {
         guard let group = groups[Int(shard.number)] else { return true }
-        return writesUnderWay[Int(shard.number)] == 0 && group.snapshots.isIdle
+        return writesInFlight[Int(shard.number)] == 0 && group.snapshots.isIdle
     }
 
     func add(
@@ -171,9 +171,9 @@ extension RaftDriver {
 
     /// Reports a group's progress to the registry, and repeats it periodically until the map reflects it.
     private func reportStage(_ stage: MoveStage, of group: ReplicaGroup, _ place: ShardPlace) {
-        guard place.target != nil, stage != group.toldStage || ticks >= group.tellAt else { return }
-        group.toldStage = stage
-        group.tellAt = ticks + Self.reportIntervalTicks
+        guard place.target != nil, stage != group.reportedStage || ticks >= group.nextReportAt else { return }
+        group.reportedStage = stage
+        group.nextReportAt = ticks + Self.reportIntervalTicks
         reached(group.shard, stage, place.decision)
     }
 
@@ -219,7 +219,7 @@ extension RaftDriver {
         let promoted = wanted.voters.filter { !current.isVoter($0) }
         // A repaired replica that still waits for a later term could not lead.
         let isWaiting = promoted.contains { learner in
-            map.node(of: learner).flatMap { group.unwell[$0] }?.contains(.awaitsTerm) ?? false
+            map.node(of: learner).flatMap { group.unhealthyPeers[$0] }?.contains(.awaitsTerm) ?? false
         }
         guard !isWaiting, promoted.allSatisfy({ isCaughtUp($0, status) }) else { return nil }
         return promoted.map { .addVoter($0) }

@@ -37,7 +37,7 @@ struct Purge {
     /// The groups whose older files are being deleted. `tidy` has those that have only their newest snapshot left.
     var tidying: Set<ShardID> = []
     var tidy: Set<ShardID> = []
-    var isUnderWay = false
+    var isInProgress = false
     var isDone = false
 }
 
@@ -56,26 +56,27 @@ extension RaftDriver {
 
     /// Starts the next step, unless one is in progress.
     func tickPurge() {
-        guard ticks % Self.purgeTicks == 0, let current = purge, !current.isDone, !current.isUnderWay else { return }
-        let (give, number) = (give, current.order.number)
+        guard ticks % Self.purgeTicks == 0, let current = purge, !current.isDone, !current.isInProgress else { return }
+        let (enqueue, number) = (enqueue, current.order.number)
         guard let segment = current.segment else {
             // Wait for the entries from before the order. If they arrived later, they would be in the new segment.
-            guard groups.allSatisfy({ $0.map { $0.told >= current.order.commit(of: $0.shard) } ?? true }) else {
+            guard groups.allSatisfy({ $0.map { $0.deliveredIndex >= current.order.commit(of: $0.shard) } ?? true })
+            else {
                 return
             }
-            purge?.isUnderWay = true
-            return writer.turnOver { give(.turnedOver(number, $0)) }
+            purge?.isInProgress = true
+            return writer.turnOver { enqueue(.turnedOver(number, $0)) }
         }
         let left = groups.compactMap(\.self).filter { !current.tidy.contains($0.shard) }
         for group in left { tidy(group) }
         guard left.isEmpty else { return }
-        purge?.isUnderWay = true
-        writer.purge(through: segment) { give(.purged(number, $0)) }
+        purge?.isInProgress = true
+        writer.purge(through: segment) { enqueue(.purged(number, $0)) }
     }
 
     func turnedOver(_ number: UInt64, _ segment: UInt32?) {
         guard purge?.order.number == number else { return }
-        purge?.isUnderWay = false
+        purge?.isInProgress = false
         purge?.segment = segment
         guard segment != nil else { return }
         // A snapshot must cover all entries in the old segments, committed or not.
@@ -88,14 +89,14 @@ extension RaftDriver {
         let target = max(
             order.commit(of: group.shard), min(purge?.targets[group.shard] ?? 0, group.raft.status.last.index))
         guard group.snapshots.index >= target else {
-            if group.told >= target { queueSnapshot(group) }
+            if group.deliveredIndex >= target { queueSnapshot(group) }
             return
         }
         guard group.snapshots.isIdle, purge?.tidying.insert(group.shard).inserted ?? false else { return }
-        let (give, shard, index) = (give, group.shard, group.snapshots.index)
+        let (enqueue, shard, index) = (enqueue, group.shard, group.snapshots.index)
         snapshotStorage?.run { files in
             // If the disk fails to delete them, the step is retried.
-            give(.tidied(order.number, shard, index, (try? files.purge(group: shard.number)) != nil))
+            enqueue(.tidied(order.number, shard, index, (try? files.purge(group: shard.number)) != nil))
         }
     }
 
@@ -111,7 +112,7 @@ extension RaftDriver {
 
     func purged(_ number: UInt64, _ isClean: Bool) {
         guard purge?.order.number == number else { return }
-        purge?.isUnderWay = false
+        purge?.isInProgress = false
         purge?.isDone = isClean
         // A group may need more of the log than before. Its next snapshot releases those entries.
         if !isClean { purge?.tidy = [] }

@@ -24,20 +24,22 @@ extension RaftDriver {
     }
 
     func queueSnapshot(_ group: ReplicaGroup) {
-        guard group.snapshots.isIdle, group.told > group.snapshots.index || group.snapshots.isRenewed else { return }
+        guard group.snapshots.isIdle, group.deliveredIndex > group.snapshots.index || group.snapshots.isRenewed else {
+            return
+        }
         group.snapshots.phase = .queued
         snapshotQueue.append(group.shard)
         askForSnapshots()
     }
 
     private func askForSnapshots() {
-        while snapshotsUnderWay < Self.snapshotsAtOnce, let place = snapshotQueue.firstIndex(where: isStorable) {
+        while snapshotsInProgress < Self.snapshotsAtOnce, let place = snapshotQueue.firstIndex(where: isStorable) {
             let shard = snapshotQueue.remove(at: place)
-            guard let group = groups[Int(shard.number)], let tell = group.tell else { continue }
-            snapshotsUnderWay += 1
-            group.snapshots.phase = .asked(group.told)
+            guard let group = groups[Int(shard.number)], let onEvent = group.onEvent else { continue }
+            snapshotsInProgress += 1
+            group.snapshots.phase = .asked(group.deliveredIndex)
             group.snapshots.bytes = 0
-            tell(.snapshotWanted(through: group.told))
+            onEvent(.snapshotWanted(through: group.deliveredIndex))
         }
     }
 
@@ -45,7 +47,7 @@ extension RaftDriver {
     /// waits for it must not block other groups from freeing space.
     private func isStorable(_ shard: ShardID) -> Bool {
         guard let group = groups[Int(shard.number)] else { return false }
-        return group.raft.mark(at: group.told) != nil
+        return group.raft.mark(at: group.deliveredIndex) != nil
     }
 
     /// Receives the state that was requested from a shard as of an index.
@@ -68,7 +70,7 @@ extension RaftDriver {
         let snapshot = GroupSnapshot(
             group: group.shard.number, mark: mark, state: state.bytes, parts: state.parts,
             laterSeries: state.laterSeries)
-        let give = give
+        let enqueue = enqueue
         snapshotStorage.run { files in
             let isStored: Bool
             do {
@@ -78,7 +80,7 @@ extension RaftDriver {
                 // It is retried after another interval's worth of records. The log retains everything meanwhile.
                 isStored = false
             }
-            give(.stored(ShardID(snapshot.group), mark, size: snapshot.state.count, isStored))
+            enqueue(.stored(ShardID(snapshot.group), mark, size: snapshot.state.count, isStored))
         }
     }
 
@@ -103,7 +105,7 @@ extension RaftDriver {
 
     func endSnapshot(of group: ReplicaGroup) {
         group.snapshots.phase = .idle
-        snapshotsUnderWay -= 1
+        snapshotsInProgress -= 1
         askForSnapshots()
     }
 
@@ -119,15 +121,15 @@ extension RaftDriver {
         tickPurge()
         guard now - compactedAt > Self.compaction else { return }
         compactedAt = now
-        let give = give
-        writer.compact(keeping: Self.segmentsKept) { give(.pinning($0)) }
+        let enqueue = enqueue
+        writer.compact(keeping: Self.segmentsKept) { enqueue(.pinning($0)) }
     }
 
     /// Frees log space for groups whose entries prevent segments from being reused.
     func makeRoom(_ pinning: [UInt32]) {
         for number in pinning where number < groups.count {
             guard let group = groups[Int(number)] else { continue }
-            if group.told > group.snapshots.index {
+            if group.deliveredIndex > group.snapshots.index {
                 queueSnapshot(group)
             } else if group.snapshots.index > 0 {
                 // The newest snapshot covers the whole state, so the entries before it are not needed.
@@ -148,12 +150,12 @@ extension RaftDriver {
     }
 
     private func readPiece(_ receiver: SnapshotTransfer.Receiver, _ mark: StoredMark, at place: SnapshotPlace) {
-        let give = give
+        let enqueue = enqueue
         snapshotStorage?.run { files in
             var piece: SnapshotPiece?
             // Newer snapshots have replaced it, or the disk has failed. The group then requests another transfer.
             do { piece = try files.piece(of: receiver.shard.number, mark: mark, at: place) } catch {}
-            give(.read(receiver, mark, piece))
+            enqueue(.read(receiver, mark, piece))
         }
     }
 
@@ -204,13 +206,13 @@ extension RaftDriver {
             let name = name(of: peer, in: group), group.raft.leader.map({ $0 == name }) ?? true
         else { return }
         guard piece.mark.index > group.raft.commit else { return answer(piece, .installed, to: peer) }
-        let give = give
+        let enqueue = enqueue
         let replica = group.raft.id
         snapshotStorage.run { files in
             var taken: SnapshotFiles.Taken?
             // The response reports the failure.
             do { taken = try files.take(piece) } catch {}
-            give(.received(piece.shard, replica, piece.mark, taken, from: peer))
+            enqueue(.received(piece.shard, replica, piece.mark, taken, from: peer))
         }
     }
 

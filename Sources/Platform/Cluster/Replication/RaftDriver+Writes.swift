@@ -35,15 +35,15 @@ extension RaftDriver {
 
     /// Adds an item that no write token waits for, after the group's writes in flight.
     func add(_ item: LogItem) {
-        if writesUnderWay[Int(item.group)] == 0 { promises.add(item) } else { writes.add(item) }
+        if writesInFlight[Int(item.group)] == 0 { promises.add(item) } else { writes.add(item) }
     }
 
     func add(_ write: StorageWrite, of group: ReplicaGroup) {
         let place = Int(group.shard.number)
-        if write.entries.isEmpty, writesUnderWay[place] == 0 {
+        if write.entries.isEmpty, writesInFlight[place] == 0 {
             promises.add(write, of: group.shard, group.raft.id)
         } else {
-            writesUnderWay[place] += 1
+            writesInFlight[place] += 1
             writes.add(write, of: group.shard, group.raft.id)
             // Bound the size of a submission.
             if writes.bytes > settings.submissionBytes { collect() }
@@ -68,31 +68,31 @@ extension RaftDriver {
         collect()
         while !unwritten.isEmpty, let place = unwritten.firstIndex(where: { !$0.needsSpace || mayTakeSpace }) {
             let next = unwritten[place]
-            let give = give
+            let enqueue = enqueue
             let isTaken = writer.write(next.items, round: next.needsSpace ? writeRound : nil) { outcome in
                 switch outcome {
-                case .durable: give(.durable(next))
-                case .refused: give(.refused(next))
-                case .failed(let error): give(.failed(error))
+                case .durable: enqueue(.durable(next))
+                case .refused: enqueue(.refused(next))
+                case .failed(let error): enqueue(.failed(error))
                 }
             }
             guard isTaken else { return }
-            if next.needsSpace { spaceUnderWay += 1 }
+            if next.needsSpace { spaceWritesInFlight += 1 }
             unwritten.remove(at: place)
         }
     }
 
-    private var mayTakeSpace: Bool { !isRefused && (!mustProbe || spaceUnderWay == 0) }
+    private var mayTakeSpace: Bool { !isRefused && (!mustProbe || spaceWritesInFlight == 0) }
 
     func durable(_ submission: LogSubmission) {
         if submission.needsSpace {
-            spaceUnderWay -= 1
+            spaceWritesInFlight -= 1
             mustProbe = false
             fullSince = nil
         }
         for (shard, replica, token) in submission.tokens {
             let place = Int(shard.number)
-            if submission.needsSpace, writesUnderWay[place] > 0 { writesUnderWay[place] -= 1 }
+            if submission.needsSpace, writesInFlight[place] > 0 { writesInFlight[place] -= 1 }
             // The token of a deleted replica must not count for its successor.
             touch(shard) { if $0.raft.id == replica { $0.raft.persisted(token) } }
         }
@@ -111,7 +111,7 @@ extension RaftDriver {
         mustProbe = true
         fullSince = fullSince ?? ticks
         refusedAt = ticks
-        spaceUnderWay -= 1
+        spaceWritesInFlight -= 1
         let place = unwritten.firstIndex { $0.number > submission.number } ?? unwritten.endIndex
         unwritten.insert(submission, at: place)
     }

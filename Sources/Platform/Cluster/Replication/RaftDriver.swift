@@ -29,7 +29,7 @@ final class RaftDriver: @unchecked Sendable {
     /// The groups that this node no longer hosts, until their work in flight has finished.
     var retiring: Set<ShardID> = []
     /// The map epoch that was last reported to the node.
-    var toldEpoch: UInt64
+    var reportedEpoch: UInt64
     let standings: ReplicaStandings
     let writer: any LogWriter
     let snapshotStorage: (any SnapshotStorage)?
@@ -53,12 +53,12 @@ final class RaftDriver: @unchecked Sendable {
     var mustProbe = false
     /// The submissions at the writer that need space. Retries wait until there are none, or a refused one could be
     /// overtaken.
-    var spaceUnderWay = 0
+    var spaceWritesInFlight = 0
     /// Counts the refusals.
     var writeRound: UInt64 = 1
     /// For each group, the writes with entries that are not yet durable. No other write of that group may overtake
     /// them.
-    var writesUnderWay: [Int]
+    var writesInFlight: [Int]
     var leaderChanges: [(ShardID, NodeID?)] = []
     var links: Set<NodeID> = []
     /// The tick at which each link came up.
@@ -80,7 +80,7 @@ final class RaftDriver: @unchecked Sendable {
     var campaigns: [ShardID] = []
     /// The groups that wait to be asked for a snapshot, and the number of snapshots in progress.
     var snapshotQueue: [ShardID] = []
-    var snapshotsUnderWay = 0
+    var snapshotsInProgress = 0
     var transfers: [SnapshotTransfer.Receiver: SnapshotTransfer] = [:]
     var snapshotCounters = SnapshotCounters()
     /// The current purge.
@@ -98,7 +98,7 @@ final class RaftDriver: @unchecked Sendable {
     var isStopped = false
     var random: SeededRandom
     var send: (Frame, NodeID) -> Bool = { _, _ in false }
-    var give: @Sendable (ReplicatedLog.Input) -> Void = { _ in }
+    var enqueue: @Sendable (ReplicatedLog.Input) -> Void = { _ in }
     var publish: ([(ShardID, NodeID?)]) -> Void = { _ in }
     var placed: (Placing) -> Void = { _ in }
     var reached: (ShardID, MoveStage, _ decision: UInt64) -> Void = { _, _, _ in }
@@ -113,10 +113,10 @@ final class RaftDriver: @unchecked Sendable {
         self.loop = loop
         self.clock = clock
         map = settings.map
-        toldEpoch = settings.map.epoch
+        reportedEpoch = settings.map.epoch
         self.standings = standings
         groups = [ReplicaGroup?](repeating: nil, count: settings.map.groupCount)
-        writesUnderWay = [Int](repeating: 0, count: settings.map.groupCount)
+        writesInFlight = [Int](repeating: 0, count: settings.map.groupCount)
         random = SeededRandom(seed: settings.seed)
         for shard in settings.map.groups(on: settings.node) {
             let found = recovered.groups.first { $0.group == shard.number }
@@ -131,12 +131,12 @@ final class RaftDriver: @unchecked Sendable {
     }
 
     func start(
-        send: @escaping (Frame, NodeID) -> Bool, give: @escaping @Sendable (ReplicatedLog.Input) -> Void,
+        send: @escaping (Frame, NodeID) -> Bool, enqueue: @escaping @Sendable (ReplicatedLog.Input) -> Void,
         publish: @escaping ([(ShardID, NodeID?)]) -> Void, placed: @escaping (Placing) -> Void,
         reached: @escaping (ShardID, MoveStage, UInt64) -> Void
     ) {
         self.send = send
-        self.give = give
+        self.enqueue = enqueue
         self.publish = publish
         self.placed = placed
         self.reached = reached
@@ -148,7 +148,7 @@ final class RaftDriver: @unchecked Sendable {
 
     func stop() {
         isStopped = true
-        for group in groups { group?.tell = nil }
+        for group in groups { group?.onEvent = nil }
     }
 
     var status: [ShardID: RaftStatus] {
@@ -179,9 +179,9 @@ final class RaftDriver: @unchecked Sendable {
 
     private func take(_ input: ReplicatedLog.Input) {
         switch input {
-        case .open(let shard, let tell):
+        case .open(let shard, let onEvent):
             touch(shard) { group in
-                group.open(tell)
+                group.open(onEvent)
                 if group.isAlone { group.campaignAtOnce() }
             }
         case .propose(let shard, let term, let record): touch(shard) { $0.propose(record, term: term, at: takenAt) }
@@ -195,7 +195,7 @@ final class RaftDriver: @unchecked Sendable {
         case .state(let shard, let index, let state): take(state, of: shard, through: index)
         case .stored(let shard, let mark, let size, let isStored): stored(shard, mark, size: size, isStored)
         case .pinning(let groups): makeRoom(groups)
-        case .transfer(let shard, let heir, let begun): begun(transfer(shard, to: heir))
+        case .transfer(let shard, let successor, let begun): begun(transfer(shard, to: successor))
         case .purge(let order, let answer): purge(order, answer)
         case .turnedOver(let order, let segment): turnedOver(order, segment)
         case .tidied(let order, let shard, let index, let isTidy): tidied(order, shard, index, isTidy)
@@ -253,7 +253,7 @@ final class RaftDriver: @unchecked Sendable {
     private func carryOut(_ shard: ShardID) {
         guard let group = groups[Int(shard.number)] else { return }
         group.isDirty = false
-        guard group.tell != nil, !group.hasEnded else { return }
+        guard group.onEvent != nil, !group.hasEnded else { return }
         var rounds = 0
         while rounds == 0 || group.raft.hasReady {
             rounds += 1
@@ -270,7 +270,7 @@ final class RaftDriver: @unchecked Sendable {
                 note(state, of: group)
                 leaderChanges.append((shard, state.leader.flatMap { map.node(of: $0) }))
             }
-            group.tell(ready)
+            group.deliver(ready)
             if group.measures, !ready.committed.isEmpty {
                 group.measureCommits(at: clock.now, into: &counts.commitTime)
             }

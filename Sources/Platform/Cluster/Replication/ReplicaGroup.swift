@@ -16,11 +16,11 @@ final class ReplicaGroup {
     private var known: (revision: UInt64, epoch: UInt64)?
     private let standings: ReplicaStandings
     /// The stage of a move that was last reported to the registry, and the tick from which it may be reported again.
-    var toldStage: MoveStage?
-    var tellAt: UInt64 = 0
+    var reportedStage: MoveStage?
+    var nextReportAt: UInt64 = 0
     var raft: RaftGroup
     /// Delivers events to the shard. It is set when the shard opens; no output is taken from the group before that.
-    var tell: (@Sendable (ShardLogEvent) -> Void)?
+    var onEvent: (@Sendable (ShardLogEvent) -> Void)?
     /// Whether the group is in the driver's list of groups with output.
     var isDirty = false
     /// Whether this node has stopped hosting the group, which then takes no inputs.
@@ -37,12 +37,12 @@ final class ReplicaGroup {
     /// The reason for its latest campaign.
     var campaignReason = LeaderChanges.Reason.timeout
     /// The last index delivered to the shard.
-    var told: UInt64
+    var deliveredIndex: UInt64
     var snapshots: SnapshotProgress
     /// Confirmed reads that wait until their read index has been delivered.
     var reads: [ReadIndex] = []
     /// The reasons that other nodes have reported for being unable to lead this group.
-    var unwell: [NodeID: BeatPayload.Item.Health] = [:]
+    var unhealthyPeers: [NodeID: BeatPayload.Item.Health] = [:]
     /// Whether the local shard's state differs from its leader's.
     var differs = false
     /// The tick since which the group has had no known leader.
@@ -61,7 +61,7 @@ final class ReplicaGroup {
     ) {
         self.shard = shard
         self.standings = standings
-        told = raft.applied
+        deliveredIndex = raft.applied
         self.raft = raft
         snapshots = SnapshotProgress(snapshot, of: shard)
         self.isSettled = isSettled
@@ -100,45 +100,45 @@ final class ReplicaGroup {
         follow()
         standings.set(shard, .member)
         hasEnded = true
-        tell = nil
+        onEvent = nil
         waiting = []
         proposed = []
         reads = []
     }
 
     /// Opens the shard. Its first event is the local snapshot, if there is one.
-    func open(_ tell: @escaping @Sendable (ShardLogEvent) -> Void) {
-        self.tell = tell
+    func open(_ onEvent: @escaping @Sendable (ShardLogEvent) -> Void) {
+        self.onEvent = onEvent
         guard let found = snapshots.restored else { return }
         snapshots.restored = nil
-        tell(.restored(index: found.mark.index, state: found.state))
+        onEvent(.restored(index: found.mark.index, state: found.state))
     }
 
     /// Resumes from a peer's snapshot, which has already been stored locally.
     /// - Returns: false if the snapshot is not newer than the local state.
     func install(_ snapshot: GroupSnapshot) -> Bool {
-        guard let tell, raft.installSnapshot(snapshot.mark) else { return false }
+        guard let onEvent, raft.installSnapshot(snapshot.mark) else { return false }
         follow()
-        told = snapshot.mark.index
+        deliveredIndex = snapshot.mark.index
         snapshots.index = snapshot.mark.index
         snapshots.size = snapshot.state.count
         snapshots.bytes = 0
-        tell(.restored(index: snapshot.mark.index, state: snapshot.state))
+        onEvent(.restored(index: snapshot.mark.index, state: snapshot.state))
         return true
     }
 
     /// Sends the shard a `following` event if it believes that it leads.
     private func follow() {
-        guard leadingTerm != nil, let tell else { return }
+        guard leadingTerm != nil, let onEvent else { return }
         leadingTerm = nil
         waiting = []
         proposed = []
-        tell(.following)
+        onEvent(.following)
     }
 
     /// Whether the group has output for the driver.
     var wantsAttention: Bool {
-        tell != nil && (raft.hasReady || !waiting.isEmpty || (leadingTerm == nil && raft.hasSettled))
+        onEvent != nil && (raft.hasReady || !waiting.isEmpty || (leadingTerm == nil && raft.hasSettled))
     }
 
     /// The reasons why this replica cannot lead.
@@ -151,7 +151,7 @@ final class ReplicaGroup {
     /// The planted bug ``PlantedBug/leadOnGossip``.
     func leadUnasked() {
         guard leadingTerm == nil, raft.term > 0 else { return }
-        tell?(.leading(term: raft.term))
+        onEvent?(.leading(term: raft.term))
     }
 
     /// Returns true once, when a damaged log has been repaired.
@@ -190,7 +190,7 @@ final class ReplicaGroup {
 
     /// Records the commit latency of the records that have been delivered.
     func measureCommits(at now: Instant, into buckets: inout LatencyBuckets) {
-        while let first = proposed.first, first.index <= told {
+        while let first = proposed.first, first.index <= deliveredIndex {
             buckets.add(microseconds: UInt64(clamping: (now - first.at).microseconds))
             proposed.removeFirst()
         }
@@ -215,28 +215,28 @@ final class ReplicaGroup {
     }
 
     /// Delivers the events of a ``Ready`` to the shard, in the order that the shard requires.
-    func tell(_ ready: Ready) {
-        guard let tell else { return }
+    func deliver(_ ready: Ready) {
+        guard let onEvent else { return }
         if let term = leadingTerm, raft.role != .leader || raft.term != term { follow() }
         if let last = ready.committed.last {
-            told = last.index
+            deliveredIndex = last.index
             var records: [CommittedRecord] = []
             records.reserveCapacity(ready.committed.count)
             for entry in ready.committed where entry.kind == .normal {
                 records.append(CommittedRecord(index: entry.index, term: entry.term, record: entry.payload))
             }
             snapshots.bytes += ready.committed.reduce(0) { $0 + $1.size }
-            if !records.isEmpty { tell(.committed(records)) }
+            if !records.isEmpty { onEvent(.committed(records)) }
             raft.applied(upTo: last.index)
         }
-        if leadingTerm == nil, raft.hasSettled, told == raft.commit {
+        if leadingTerm == nil, raft.hasSettled, deliveredIndex == raft.commit {
             leadingTerm = raft.term
-            tell(.leading(term: raft.term))
+            onEvent(.leading(term: raft.term))
         }
         if !ready.readIndexes.isEmpty { reads += ready.readIndexes }
         if !reads.isEmpty {
-            for read in reads where read.index <= told { tell(.confirmed(round: read.id)) }
-            reads.removeAll { $0.index <= told }
+            for read in reads where read.index <= deliveredIndex { onEvent(.confirmed(round: read.id)) }
+            reads.removeAll { $0.index <= deliveredIndex }
         }
     }
 }

@@ -188,12 +188,12 @@ public final class ReplicatedLog: ShardLog {
     }
 
     public func start(
-        send: @escaping @Sendable (Frame, NodeID) -> Bool, telling listener: ShardLogListener
+        send: @escaping @Sendable (Frame, NodeID) -> Bool, notifying listener: ShardLogListener
     ) {
         self.listener.withLock { $0 = listener }
-        let give: @Sendable (Input) -> Void = { [weak self] in self?.give($0) }
+        let enqueue: @Sendable (Input) -> Void = { [weak self] in self?.enqueue($0) }
         let publish: @Sendable ([(ShardID, NodeID?)]) -> Void = { [weak self, leaderChanged] changes in
-            self?.leaders.withLock { for (shard, leader) in changes { $0.hear(leader, of: shard) } }
+            self?.leaders.withLock { for (shard, leader) in changes { $0.record(leader, of: shard) } }
             if let self { guessLeaders(of: changes.map(\.0), by: map) }
             for (shard, leader) in changes { leaderChanged(shard, leader) }
             listener.leadersChanged(Set(changes.map(\.0)))
@@ -204,7 +204,7 @@ public final class ReplicatedLog: ShardLog {
             listener.placed(change)
         }
         loop.execute { [driver] in
-            driver.start(send: send, give: give, publish: publish, placed: take, reached: listener.reached)
+            driver.start(send: send, enqueue: enqueue, publish: publish, placed: take, reached: listener.reached)
         }
     }
 
@@ -212,7 +212,9 @@ public final class ReplicatedLog: ShardLog {
 
     // MARK: Inputs from shards and links
 
-    public func open(_ shard: ShardID, tell: @escaping @Sendable (ShardLogEvent) -> Void) { give(.open(shard, tell)) }
+    public func open(_ shard: ShardID, onEvent: @escaping @Sendable (ShardLogEvent) -> Void) {
+        enqueue(.open(shard, onEvent))
+    }
 
     public func append(_ record: [UInt8], to shard: ShardID, term: UInt64, isAwaited: Bool) -> UInt64? {
         pace(.propose(shard, term: term, .init(bytes: record, isAwaited: isAwaited)))
@@ -227,19 +229,21 @@ public final class ReplicatedLog: ShardLog {
     }
 
     public func snapshot(_ state: CommittedState, of shard: ShardID, through index: UInt64) {
-        give(.state(shard, through: index, state))
+        enqueue(.state(shard, through: index, state))
     }
 
-    public func compared(_ shard: ShardID, differs: Bool) { give(.compared(shard, differs: differs)) }
+    public func compared(_ shard: ShardID, differs: Bool) { enqueue(.compared(shard, differs: differs)) }
 
-    public func purge(_ order: PurgeOrder, _ answer: @escaping @Sendable (Bool) -> Void) { give(.purge(order, answer)) }
-    public func missesLink(to peer: NodeID?) { give(.missesLink(peer)) }
+    public func purge(_ order: PurgeOrder, _ answer: @escaping @Sendable (Bool) -> Void) {
+        enqueue(.purge(order, answer))
+    }
+    public func missesLink(to peer: NodeID?) { enqueue(.missesLink(peer)) }
     public func drain() { enqueueAfterBatch(.drain) }
     public func report(_ body: @escaping @Sendable ([ShardReport]) -> Void) { enqueueAfterBatch(.report(body)) }
     public func figures(_ body: @escaping @Sendable (LogFigures) -> Void) { enqueueAfterBatch(.figures(body)) }
 
-    public func transfer(_ shard: ShardID, to heir: NodeID, begun: @escaping @Sendable (Bool) -> Void = { _ in }) {
-        enqueueAfterBatch(.transfer(shard, to: heir, begun: begun))
+    public func transfer(_ shard: ShardID, to successor: NodeID, begun: @escaping @Sendable (Bool) -> Void = { _ in }) {
+        enqueueAfterBatch(.transfer(shard, to: successor, begun: begun))
     }
 
     public func leader(of shard: ShardID) -> NodeID? { leaders.withLock { $0[shard] } }
@@ -274,7 +278,7 @@ public final class ReplicatedLog: ShardLog {
     /// The current shard map.
     public var map: ShardMap { followed.withLock { $0 } }
 
-    public func follow(_ map: ShardMap) { give(.follow(map)) }
+    public func follow(_ map: ShardMap) { enqueue(.follow(map)) }
 
     /// Guesses the leaders of the groups in which this node has no member, because no leader of theirs contacts it.
     private func guessLeaders(of groups: [ShardID], by next: ShardMap) {
@@ -284,15 +288,15 @@ public final class ReplicatedLog: ShardLog {
         }
     }
 
-    public func received(_ frame: Frame, from peer: NodeID) { give(.frame(frame, peer)) }
+    public func received(_ frame: Frame, from peer: NodeID) { enqueue(.frame(frame, peer)) }
     public func linkChanged(_ peer: NodeID, isUp: Bool) {
         if !isUp { skipGuesses(peer) }
-        give(.link(peer, isUp: isUp))
+        enqueue(.link(peer, isUp: isUp))
     }
 
     public func suspected(_ peer: NodeID) {
         skipGuesses(peer)
-        give(.suspected(peer))
+        enqueue(.suspected(peer))
     }
 
     /// Moves the guesses away from a peer that does not respond, since other nodes may now lead its groups.
@@ -303,7 +307,7 @@ public final class ReplicatedLog: ShardLog {
         }
     }
 
-    private func give(_ input: Input) {
+    private func enqueue(_ input: Input) {
         let isFirst = inbox.withLock { inbox in
             inbox.append(input)
             return inbox.count == 1

@@ -20,8 +20,8 @@ extension SnapshotFiles {
     }
 
     /// Marks a file as damaged. If it cannot be renamed, the damage is detected again later.
-    mutating func distrust(_ name: ArchiveName, group: UInt32) {
-        try? archive.distrust(name, group: group)
+    mutating func quarantine(_ name: ArchiveName, group: UInt32) {
+        try? archive.quarantine(name, group: group)
         lacking.insert(group)
     }
 
@@ -30,7 +30,7 @@ extension SnapshotFiles {
 
     /// Deletes the parts before this one, whose retention has expired.
     package mutating func retain(from part: UInt64, group: UInt32) {
-        try? archive.letGo(before: part, group: group)
+        try? archive.drop(before: part, group: group)
         retained[group, default: [:]][ArchiveSeries(part: part)] = part
     }
 
@@ -45,7 +45,7 @@ extension SnapshotFiles {
 
     /// Verifies the whole file that contains a part.
     /// - Returns: the first part after that file, or nil if the file is missing or damaged.
-    mutating func prove(_ part: UInt64, group: UInt32) -> UInt64? {
+    mutating func verify(_ part: UInt64, group: UInt32) -> UInt64? {
         let end = archivePiece(holding: part, group: group, at: 0)?.name.parts.upperBound
         if end == nil { lacking.insert(group) }
         return end

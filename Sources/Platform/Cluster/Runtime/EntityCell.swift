@@ -47,7 +47,7 @@ struct EntityCell {
     var encoded: [UInt8] { kind.encode(storage) }
 
     /// The committed state, if it is large.
-    var largeState: LargeState? { kind.rests ? nil : committed.largeState }
+    var largeState: LargeState? { kind.passivates ? nil : committed.largeState }
 
     /// Replaces the state with a committed one.
     func restore(_ bytes: [UInt8], key: String) throws(WireError) { try kind.restore(storage, key, bytes) }
@@ -60,7 +60,7 @@ struct EntityCell {
 
     /// Whether the entity can be passivated without loss: it has no uncommitted events and no soft state. Its timer
     /// stays with the shard.
-    var isAtRest: Bool { kind.rests && isCommitted && !kind.isUnderWay(storage) }
+    var isPassivatable: Bool { kind.passivates && isCommitted && !kind.isInProgress(storage) }
 
     /// The committed value, for invariant checks.
     var committed: any Entity { kind.committed(storage) }

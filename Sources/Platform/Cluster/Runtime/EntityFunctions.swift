@@ -45,7 +45,7 @@ public import Primitives
     /// False for a kind without a log: nothing about it can be stale.
     let isLogged: Bool
     /// Whether idle entities are passivated.
-    let rests: Bool
+    let passivates: Bool
     let hasPacedTimers: Bool
     let batchDelay: TimeSpan
     let make: @Sendable (String) -> AnyObject
@@ -65,11 +65,11 @@ public import Primitives
     let nextDue: @Sendable (AnyObject) -> Instant?
     let hasHistory: @Sendable (AnyObject) -> Bool
     let isBorn: @Sendable (AnyObject) -> Bool
-    let isUnderWay: @Sendable (AnyObject) -> Bool
+    let isInProgress: @Sendable (AnyObject) -> Bool
     let committed: @Sendable (AnyObject) -> any Entity
 
     @usableFromInline init(
-        method: UInt16, isLogged: Bool, rests: Bool, hasPacedTimers: Bool, batchDelay: TimeSpan,
+        method: UInt16, isLogged: Bool, passivates: Bool, hasPacedTimers: Bool, batchDelay: TimeSpan,
         make: @escaping @Sendable (String) -> AnyObject,
         command: @escaping @Sendable ([UInt8]) -> (any EntityCommand)?,
         areReadable: @escaping @Sendable ([UInt8]) -> Bool, decide: @escaping Decide,
@@ -81,12 +81,12 @@ public import Primitives
         encode: @escaping @Sendable (AnyObject) -> [UInt8],
         restore: @escaping @Sendable (AnyObject, String, [UInt8]) throws(WireError) -> Void,
         nextDue: @escaping @Sendable (AnyObject) -> Instant?, hasHistory: @escaping @Sendable (AnyObject) -> Bool,
-        isBorn: @escaping @Sendable (AnyObject) -> Bool, isUnderWay: @escaping @Sendable (AnyObject) -> Bool,
+        isBorn: @escaping @Sendable (AnyObject) -> Bool, isInProgress: @escaping @Sendable (AnyObject) -> Bool,
         committed: @escaping @Sendable (AnyObject) -> any Entity
     ) {
         self.method = method
         self.isLogged = isLogged
-        self.rests = rests
+        self.passivates = passivates
         self.hasPacedTimers = hasPacedTimers
         self.batchDelay = batchDelay
         self.make = make
@@ -104,7 +104,7 @@ public import Primitives
         self.nextDue = nextDue
         self.hasHistory = hasHistory
         self.isBorn = isBorn
-        self.isUnderWay = isUnderWay
+        self.isInProgress = isInProgress
         self.committed = committed
     }
 
@@ -116,7 +116,7 @@ extension EntityFunctions {
     /// `make` returned it (``cell(key:)``), so its class is `EntityStorage<E>`.
     @inlinable static func of<E: Entity>(_ type: E.Type) -> EntityFunctions {
         EntityFunctions(
-            method: E.Command.method, isLogged: E.isLogged, rests: E.rests, hasPacedTimers: E.hasPacedTimers,
+            method: E.Command.method, isLogged: E.isLogged, passivates: E.passivates, hasPacedTimers: E.hasPacedTimers,
             batchDelay: E.batchDelay, make: { EntityStorage<E>(key: $0) },
             command: { bytes in
                 guard let command = try? E.Command(decoding: bytes) else { return nil }
@@ -146,7 +146,7 @@ extension EntityFunctions {
             nextDue: { unsafeDowncast($0, to: EntityStorage<E>.self).nextDue },
             hasHistory: { unsafeDowncast($0, to: EntityStorage<E>.self).hasHistory },
             isBorn: { unsafeDowncast($0, to: EntityStorage<E>.self).isBorn },
-            isUnderWay: { unsafeDowncast($0, to: EntityStorage<E>.self).isUnderWay },
+            isInProgress: { unsafeDowncast($0, to: EntityStorage<E>.self).isInProgress },
             committed: { unsafeDowncast($0, to: EntityStorage<E>.self).state })
     }
 }

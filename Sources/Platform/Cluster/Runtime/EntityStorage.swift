@@ -45,7 +45,7 @@ public import Primitives
     @inlinable var hasHistory: Bool { isBorn || !uncommitted.isEmpty }
 
     /// Whether there are staged or logged events that are not yet committed.
-    @inlinable var isUnderWay: Bool { !uncommitted.isEmpty || !staged.isEmpty }
+    @inlinable var isInProgress: Bool { !uncommitted.isEmpty || !staged.isEmpty }
 
     @inlinable var nextDue: Instant? { newest.nextDue() }
 

@@ -58,7 +58,7 @@ public struct MethodTable: Sendable {
         return cell
     }
 
-    /// Returns the message that tells an entity of a shard's forced recovery.
+    /// Returns the message that notifies an entity of a shard's forced recovery.
     func recoveryMessage(about shard: ShardID, to id: EntityID) -> StreamMessage? {
         func message<E: Entity>(_ entity: E) -> StreamMessage {
             StreamMessage(target: id, method: E.Command.method, payload: E.recoveredCommand(shard).encoded)

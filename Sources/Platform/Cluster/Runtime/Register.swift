@@ -8,7 +8,7 @@ public struct RegisterState: Entity, Equatable {
     public struct Soft: Sendable {}
 
     public static var kind: EntityKind { .register }
-    public static var rests: Bool { true }
+    public static var passivates: Bool { true }
     public static var dueCommand: RegisterCommand { .read }
     public static func recoveredCommand(_ shard: ShardID) -> RegisterCommand { .read }
     public static func freshSoft() -> Soft { Soft() }

@@ -34,7 +34,7 @@ struct RequestTable {
         order.removeAll { scopes.contains($0.scope) }
     }
 
-    mutating func keep(_ reply: ShardRecord.KeptReply, at time: Instant) {
+    mutating func keep(_ reply: ShardRecord.CachedReply, at time: Instant) {
         let next = Kept(body: reply.key.body, reply: reply.reply, time: time, owner: reply.owner)
         if let before = kept.updateValue(next, forKey: reply.key.scope) { hash &-= Self.part(reply.key.scope, before) }
         hash &+= Self.part(reply.key.scope, next)

@@ -3,38 +3,38 @@ internal import Primitives
 /// An entity in memory. It is either active and ready to decide, or passivated: held as its encoded state, which takes
 /// far less memory.
 enum Resident {
-    case awake(EntityCell)
+    case active(EntityCell)
     /// Passivated. The entity has no uncommitted events and no soft state.
-    case resting(EntityFunctions, [UInt8])
+    case passivated(EntityFunctions, [UInt8])
 
     var kind: EntityFunctions {
         switch self {
-        case .awake(let cell): cell.kind
-        case .resting(let kind, _): kind
+        case .active(let cell): cell.kind
+        case .passivated(let kind, _): kind
         }
     }
 
     /// True once an event is committed.
     var isCommitted: Bool {
         switch self {
-        case .awake(let cell): cell.isCommitted
-        case .resting: true
+        case .active(let cell): cell.isCommitted
+        case .passivated: true
         }
     }
 
     /// The encoding of the committed state.
     var encoded: [UInt8] {
         switch self {
-        case .awake(let cell): cell.encoded
-        case .resting(_, let bytes): bytes
+        case .active(let cell): cell.encoded
+        case .passivated(_, let bytes): bytes
         }
     }
 
     /// Returns a cell that can decide. For a passivated entity it is a temporary copy, until the caller stores it.
-    func awakened(_ key: String) -> EntityCell {
+    func activated(_ key: String) -> EntityCell {
         switch self {
-        case .awake(let cell): return cell
-        case .resting(let kind, let bytes):
+        case .active(let cell): return cell
+        case .passivated(let kind, let bytes):
             let cell = kind.cell(key: key)
             do { try cell.restore(bytes, key: key) } catch {
                 preconditionFailure("the state of \(key) at rest cannot be read: \(error)")
@@ -46,41 +46,41 @@ enum Resident {
 
 extension ShardCore {
     /// An entity is passivated after one to two periods of this many ticks without use.
-    static let ticksBeforeRest = 20
+    static let ticksBeforePassivation = 20
 
     /// Returns the entity's active cell, and creates one for an unknown entity. Returns nil for an unknown kind.
     func cell(_ id: EntityID) -> EntityCell? {
         let cell: EntityCell
         switch cells[id] {
-        case .awake(let found)?: cell = found
-        case .resting?:
-            guard let woken = cells[id]?.awakened(id.key) else { return nil }
+        case .active(let found)?: cell = found
+        case .passivated?:
+            guard let woken = cells[id]?.activated(id.key) else { return nil }
             wake(id, as: woken)
             cell = woken
         case nil:
             guard let made = settings.table.cell(for: id) else { return nil }
-            cells[id] = .awake(made)
+            cells[id] = .active(made)
             cell = made
         }
-        if cell.kind.rests { warm.insert(id) }
+        if cell.kind.passivates { warm.insert(id) }
         return cell
     }
 
     /// Makes this cell the active form of an entity that may have been passivated.
     func wake(_ id: EntityID, as cell: EntityCell) {
-        if case .resting(_, let bytes)? = cells[id], isChecked { stateHash.wakes(id, bytes) }
-        cells[id] = .awake(cell)
-        if cell.kind.rests { warm.insert(id) }
+        if case .passivated(_, let bytes)? = cells[id], isChecked { stateHash.wakes(id, bytes) }
+        cells[id] = .active(cell)
+        if cell.kind.passivates { warm.insert(id) }
     }
 
     /// Returns an entity's committed state, without activating it.
     func committed(_ id: EntityID) -> (any Entity)? {
-        cells[id].flatMap { $0.isCommitted ? $0.awakened(id.key).committed : nil }
+        cells[id].flatMap { $0.isCommitted ? $0.activated(id.key).committed : nil }
     }
 
     /// Returns the entity's cell if it is active. An entity with uncommitted events always is.
-    func awake(_ id: EntityID) -> EntityCell? {
-        if case .awake(let cell) = cells[id] { cell } else { nil }
+    func active(_ id: EntityID) -> EntityCell? {
+        if case .active(let cell) = cells[id] { cell } else { nil }
     }
 
     /// Periodic work: retransmits stalled streams, expires old data, and passivates idle entities.
@@ -92,8 +92,8 @@ extension ShardCore {
         expireFeed(at: clock)
         tickHistory(at: clock)
         // Shards take turns, because all at once would block their loop and delay every offer on it.
-        if (ticks + Int(settings.id.number)) % Self.ticksBeforeRest == 0 { passivateIdleEntities() }
-        guard ticks % Self.ticksBeforeRest == 0 else { return }
+        if (ticks + Int(settings.id.number)) % Self.ticksBeforePassivation == 0 { passivateIdleEntities() }
+        guard ticks % Self.ticksBeforePassivation == 0 else { return }
         // The next record drops acknowledged messages and expired archive parts. If none is pending, append an empty
         // one.
         let isDue = !overlay.trims.isEmpty || state.archive.isDue(at: now(clock), settings.retention)
@@ -103,14 +103,14 @@ extension ShardCore {
     private func passivateIdleEntities() {
         refreshIndexes()
         for id in cooling where !warm.contains(id) {
-            guard let cell = awake(id) else { continue }
-            guard cell.isAtRest else {
+            guard let cell = active(id) else { continue }
+            guard cell.isPassivatable else {
                 warm.insert(id)
                 continue
             }
             let bytes = cell.encoded.trimmed
-            stateHash.rests(id, bytes)
-            cells[id] = .resting(cell.kind, bytes)
+            stateHash.passivates(id, bytes)
+            cells[id] = .passivated(cell.kind, bytes)
         }
         cooling = warm
         warm = []

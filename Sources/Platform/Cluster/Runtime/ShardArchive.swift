@@ -37,7 +37,7 @@ struct ShardArchive: WireValue, Equatable {
     }
 
     /// Drops the parts that exceed the retention limits.
-    mutating func letGo(at now: Instant, _ retention: ArchiveRetention) {
+    mutating func drop(at now: Instant, _ retention: ArchiveRetention) {
         while let oldest = endings.first, endings.count > retention.parts || now - oldest > retention.age {
             endings.removeFirst()
             parts = parts.lowerBound + 1..<parts.upperBound

@@ -20,7 +20,7 @@ extension ShardCore {
         let place = pending.endIndex - 1
         let number = pending[place].record.number
         overlay.note(decided, number: number, stubs: state.history.stubs)
-        for change in decided.changes { awake(change.entity)?.logged(as: number, time: change.time) }
+        for change in decided.changes { active(change.entity)?.logged(as: number, time: change.time) }
         pending[place].record.join(decided)
         pending[place].releases.join(releases)
         self.draft = draft
@@ -61,8 +61,8 @@ extension ShardCore {
                 .map { .init(shard: $0.key, sequence: $0.value) }
             overlay.trims.removeAll(keepingCapacity: true)
         }
-        pending[place].record.check = untold
-        untold = nil
+        pending[place].record.check = unsentCheck
+        unsentCheck = nil
         let record = pending[place].record
         // The log keeps these bytes in memory until the next snapshot.
         var writer = ByteWriter(reserving: size + 256)
@@ -77,7 +77,7 @@ extension ShardCore {
         let first = pending.removeFirst()
         for change in first.record.changes {
             willChange(change.entity)
-            awake(change.entity)?.commit(upTo: first.record.number)
+            active(change.entity)?.commit(upTo: first.record.number)
             dropIfGone(change.entity)
         }
         absorb(first.record, index: index)
@@ -175,7 +175,7 @@ extension ShardCore {
 
     /// Removes an entity whose state is empty again, so that it takes no space in memory or in snapshots.
     private func dropIfGone(_ entity: EntityID) {
-        guard let cell = awake(entity), !cell.isCommitted else { return }
+        guard let cell = active(entity), !cell.isCommitted else { return }
         if isChecked { stateHash.forget(entity) }
         if !cell.hasHistory { forget(entity) }
     }
@@ -189,7 +189,7 @@ extension ShardCore {
         checkState(since: before)
         for kept in record.kept { overlay.requests[kept.key.scope] = nil }
         if !record.notices.isEmpty { publish(record.notices, index: index) }
-        state.archive.letGo(at: state.time, settings.retention)
+        state.archive.drop(at: state.time, settings.retention)
         if let part = state.archive.endPart(of: settings.archivePartBytes, at: state.time) {
             effects.append(.archive(part))
         }
@@ -240,7 +240,7 @@ extension ShardCore {
     private func follow() {
         guard let ended = term else { return }
         term = nil
-        untold = nil
+        unsentCheck = nil
         var touched: Set<EntityID> = []
         for entry in pending {
             for change in entry.record.changes { touched.insert(change.entity) }
@@ -251,7 +251,7 @@ extension ShardCore {
         draft = nil
         unmarked = [:]
         for entity in touched.sorted() {
-            guard let cell = awake(entity) else { continue }
+            guard let cell = active(entity) else { continue }
             cell.discard()
             if cell.hasHistory { arm(entity, cell) } else { forget(entity) }
         }

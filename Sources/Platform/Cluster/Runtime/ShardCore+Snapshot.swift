@@ -27,7 +27,7 @@ extension ShardCore {
     /// Starts to encode the current committed state.
     func beginSnapshot(through index: UInt64) {
         slices = sliced(through: index)
-        effects.append(.goOn)
+        effects.append(.continueSnapshot)
     }
 
     private func sliced(through index: UInt64) -> SnapshotInSlices {
@@ -40,7 +40,7 @@ extension ShardCore {
     }
 
     /// Encodes the next slice. After the last one, passes the snapshot to the log.
-    func goOn() {
+    func continueSnapshot() {
         guard var slices else { return }
         // Keep the buffer uniquely referenced, or each slice would copy it.
         self.slices = nil
@@ -51,14 +51,14 @@ extension ShardCore {
             return log.snapshot(state, slices.index)
         }
         self.slices = slices
-        effects.append(slices.pieces.isEmpty ? .goOn : .goOnLater)
+        effects.append(slices.pieces.isEmpty ? .continueSnapshot : .continueSnapshotLater)
     }
 
     private func write(into slices: inout SnapshotInSlices, bytes: Int, entities: Int) {
         let start = slices.writer.count
         let count = slices.left.count
         while let id = slices.left.first, slices.writer.count - start < bytes, count - slices.left.count < entities {
-            if slices.large[id] == nil, slices.early[id] == nil { slices.large[id] = awake(id)?.largeState?.pieces }
+            if slices.large[id] == nil, slices.early[id] == nil { slices.large[id] = active(id)?.largeState?.pieces }
             if slices.large[id] != nil { return writePiece(of: id, into: &slices) }
             slices.left.removeFirst()
             slices.writer.write(id)
@@ -89,7 +89,7 @@ extension ShardCore {
         if isChecked { stateHash.touch(entity) }
         markIndexStale(entity)
         guard let first = slices?.left.first, entity >= first, slices?.early[entity] == nil,
-            slices?.large[entity] == nil, let cell = awake(entity), cell.isCommitted
+            slices?.large[entity] == nil, let cell = active(entity), cell.isCommitted
         else { return }
         if let large = cell.largeState {
             slices?.large[entity] = large.pieces
@@ -115,8 +115,8 @@ extension ShardCore {
             try cell.restore(bytes, key: id.key)
             arm(id, cell)
             indexes.update(id, from: .init(nil), to: .init(cell.committed))
-            if cell.isAtRest { cells[id] = .resting(cell.kind, bytes) }
-            stateHash.add(id, bytes, isAtRest: cell.isAtRest)
+            if cell.isPassivatable { cells[id] = .passivated(cell.kind, bytes) }
+            stateHash.add(id, bytes, isPassivatable: cell.isPassivatable)
         }
         try reader.finish()
         rehashLargeStates()

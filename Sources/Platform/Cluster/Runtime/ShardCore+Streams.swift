@@ -128,7 +128,7 @@ extension ShardCore {
         if isRecovery {
             record.history = recoveryHolds(about: shard)
             for (id, resident) in cells.sorted(by: { $0.key < $1.key }) where !isOffline(id) {
-                let cell = resident.awakened(id.key)
+                let cell = resident.activated(id.key)
                 var context = context(at: clock)
                 let decision = cell.decideRecovered(shard, leadingIn: term ?? 0, in: &context)
                 random = context.random
@@ -144,7 +144,7 @@ extension ShardCore {
         }
         overlay.epochs[shard] = newEpoch
         append(record, releases: releases + confirmed)
-        if isRecovery { for (id, resident) in cells { if case .awake(let cell) = resident { arm(id, cell) } } }
+        if isRecovery { for (id, resident) in cells { if case .active(let cell) = resident { arm(id, cell) } } }
     }
 
     /// - Parameter place: the message's position in its stream, which becomes the new mark.

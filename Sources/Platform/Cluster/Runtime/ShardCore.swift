@@ -49,7 +49,7 @@ final class ShardCore {
 
     /// An output that waits for a commit.
     enum Release {
-        case reply(ReplySlot, Result<CallAnswer, CallError>)
+        case reply(ReplySlot, Result<CallReply, CallError>)
         case soft(Outgoing)
         case mark(ShardID, predecessor: UInt64 = 0)
     }
@@ -145,7 +145,7 @@ final class ShardCore {
     /// The newest hashes of the state.
     var checks: [StateCheck] = []
     /// The hash that the next record will carry to the followers.
-    var untold: StateCheck?
+    var unsentCheck: StateCheck?
     /// Whether the last comparison showed that this state differs from the leader's.
     var differs = false
 
@@ -195,7 +195,7 @@ final class ShardCore {
         at clock: Instant
     ) {
         guard isLeading else { return refuse(slot, .notExecuted(.notHere)) }
-        if let key, replyFromCache(key, slot) { return settings.counts.answeredAgain() }
+        if let key, replyFromCache(key, slot) { return settings.counts.countRepeat() }
         guard pending.count < settings.pendingLimit else { return refuse(slot, .notExecuted(.overloaded)) }
         if copy == nil, isOffline(entity) { return wait(for: entity, input, key: key, slot: slot, at: clock) }
         guard let cell = copy ?? cell(entity) else { return refuse(slot, .malformed("unknown entity kind")) }

@@ -2,7 +2,7 @@ internal import Primitives
 
 /// An action that a shard requests after an input. ``Shard`` performs it; the core never waits.
 enum ShardEffect {
-    case reply(ReplySlot, Result<CallAnswer, CallError>)
+    case reply(ReplySlot, Result<CallReply, CallError>)
     case stream(to: ShardID, StreamPayload)
     case mark(to: ShardID, MarkPayload)
     case soft(Outgoing)
@@ -15,10 +15,10 @@ enum ShardEffect {
     case moved(EntityID)
     /// The shard has restored a snapshot, so the events up to this index will not be published.
     case restored(index: UInt64)
-    /// Call ``ShardCore/goOn()`` after the work that is already queued on the loop.
-    case goOn
+    /// Call ``ShardCore/continueSnapshot()`` after the work that is already queued on the loop.
+    case continueSnapshot
     /// The same after a pause, in which the loop also serves its connections.
-    case goOnLater
+    case continueSnapshotLater
     /// Call ``ShardCore/seal()`` after the work that is already queued on the loop.
     case seal
     /// This replica's state after this index differs from its leader's, or matches it again.

@@ -27,7 +27,7 @@ public struct ShardInspection: Sendable {
 private struct CommittedEntities: Sendable {
     var all: [EntityID: any Entity] = [:]
     /// The passivated entities with the bytes that they were decoded from, to avoid decoding the same bytes again.
-    var resting: [EntityID: (bytes: [UInt8], entity: any Entity)] = [:]
+    var passivated: [EntityID: (bytes: [UInt8], entity: any Entity)] = [:]
 }
 
 /// A hash of a replica's state after a record. If two replicas differ, one of them is wrong.
@@ -63,25 +63,25 @@ extension ShardCore {
     }
 
     private func committedEntities(after known: CommittedEntities?) -> CommittedEntities {
-        var found = CommittedEntities(resting: known?.resting ?? [:])
+        var found = CommittedEntities(passivated: known?.passivated ?? [:])
         found.all.reserveCapacity(cells.count)
-        var resting = 0
+        var passivated = 0
         for (id, resident) in cells where resident.isCommitted {
-            guard case .resting(_, let bytes) = resident else {
-                found.all[id] = resident.awakened(id.key).committed
+            guard case .passivated(_, let bytes) = resident else {
+                found.all[id] = resident.activated(id.key).committed
                 continue
             }
-            resting += 1
-            if let read = found.resting[id], read.bytes == bytes {
+            passivated += 1
+            if let read = found.passivated[id], read.bytes == bytes {
                 found.all[id] = read.entity
             } else {
-                let entity = resident.awakened(id.key).committed
+                let entity = resident.activated(id.key).committed
                 found.all[id] = entity
-                found.resting[id] = (bytes, entity)
+                found.passivated[id] = (bytes, entity)
             }
         }
-        if found.resting.count > resting {
-            found.resting = found.resting.filter { cells[$0.key] != nil && awake($0.key) == nil }
+        if found.passivated.count > passivated {
+            found.passivated = found.passivated.filter { cells[$0.key] != nil && active($0.key) == nil }
         }
         return found
     }

@@ -31,12 +31,12 @@ struct ShardRecord: WireValue, Equatable {
     }
 
     /// An entry that an entity archives.
-    struct Aside: WireValue, Equatable {
+    struct ArchivedItem: WireValue, Equatable {
         var entity: EntityID
         var content: Archived
     }
 
-    struct KeptReply: WireValue, Equatable {
+    struct CachedReply: WireValue, Equatable {
         var key: RequestKey
         var reply: [UInt8]
         /// The entity that replied (``RequestTable/owner(_:)``).
@@ -54,10 +54,10 @@ struct ShardRecord: WireValue, Equatable {
     var trims: [StreamPlace] = []
     var changes: [Change] = []
     var outgoing: [StreamMessage] = []
-    var kept: [KeptReply] = []
+    var kept: [CachedReply] = []
     /// The events to publish to the readers of the entities' topics.
     var notices: [Notice] = []
-    var archived: [Aside] = []
+    var archived: [ArchivedItem] = []
     /// The entities whose cached replies must be erased.
     var forgotten: [UInt64] = []
     /// The leader's state hash after an earlier record, for its followers to compare.
@@ -193,7 +193,7 @@ extension ShardRecord.StreamPlace {
     }
 }
 
-extension ShardRecord.Aside {
+extension ShardRecord.ArchivedItem {
     func encode(into writer: inout ByteWriter) {
         writer.write(entity)
         writer.write(content)
@@ -205,7 +205,7 @@ extension ShardRecord.Aside {
     }
 }
 
-extension ShardRecord.KeptReply {
+extension ShardRecord.CachedReply {
     func encode(into writer: inout ByteWriter) {
         writer.write(key)
         writer.write(bytes: reply)

@@ -21,17 +21,17 @@ package struct StateHash {
     package mutating func wakes(_ entity: EntityID, _ bytes: [UInt8]) { parts[entity] = Self.part(entity, bytes) }
 
     /// Call when an entity is passivated as these bytes.
-    package mutating func rests(_ entity: EntityID, _ bytes: [UInt8]) {
+    package mutating func passivates(_ entity: EntityID, _ bytes: [UInt8]) {
         let known = parts.removeValue(forKey: entity)
         guard touched.remove(entity) != nil else { return }
         sum = sum &+ Self.part(entity, bytes) &- (known ?? 0)
     }
 
     /// Adds an entity from a snapshot.
-    package mutating func add(_ entity: EntityID, _ bytes: [UInt8], isAtRest: Bool) {
+    package mutating func add(_ entity: EntityID, _ bytes: [UInt8], isPassivatable: Bool) {
         let part = Self.part(entity, bytes)
         sum = sum &+ part
-        if !isAtRest { parts[entity] = part }
+        if !isPassivatable { parts[entity] = part }
     }
 
     /// Removes an entity.
@@ -94,7 +94,7 @@ extension ShardCore {
         let check = StateCheck(index: state.index, hash: currentHash())
         checks.append(check)
         if checks.count > Self.checksKept { checks.removeFirst() }
-        untold = isLeading ? check : nil
+        unsentCheck = isLeading ? check : nil
     }
 
     /// Compares the leader's hash with this replica's.
@@ -110,7 +110,7 @@ extension ShardCore {
     /// Drops the cached hashes of large states, which depend on the shard's format.
     func rehashLargeStates() {
         guard isChecked else { return }
-        for case (let id, .awake(let cell)) in cells where cell.largeState != nil { stateHash.touch(id) }
+        for case (let id, .active(let cell)) in cells where cell.largeState != nil { stateHash.touch(id) }
     }
 
     /// The hash of the whole committed state.
@@ -123,7 +123,7 @@ extension ShardCore {
         let rest = StableHash.combine(StableHash.of(writer.bytes), state.requests.hash)
         let entities = stateHash.value { id in
             guard let resident = cells[id], resident.isCommitted else { return nil }
-            if state.format >= .v24, let large = awake(id)?.largeState { return large.sample() }
+            if state.format >= .v24, let large = active(id)?.largeState { return large.sample() }
             return resident.encoded
         }
         return StableHash.combine(rest, entities)

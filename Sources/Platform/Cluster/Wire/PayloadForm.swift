@@ -43,7 +43,7 @@ package enum PayloadForm: CaseIterable, Sendable {
         case .beat: return try BeatPayload(decoding: bytes).encoded
         case .snapshotPiece: return try SnapshotPiece(decoding: bytes).encoded
         case .snapshotAnswer: return try SnapshotAnswer(decoding: bytes).encoded
-        case .question: return try NodeQuestion(decoding: bytes).encoded
+        case .question: return try NodeRequest(decoding: bytes).encoded
         case .events: return try EventBatch(decoding: bytes).encoded
         case .record: return try ShardRecord(decoding: bytes).encoded
         case .archivedEntry:

@@ -32,7 +32,7 @@ struct CallPayload: Equatable {
 
 /// The payload of a `reply` frame.
 enum ReplyPayload {
-    static func encode(_ result: Result<CallAnswer, CallError>) -> [UInt8] {
+    static func encode(_ result: Result<CallReply, CallError>) -> [UInt8] {
         var writer = ByteWriter(reserving: 64)
         switch result {
         case .success(.typed(let message)):
@@ -58,7 +58,7 @@ enum ReplyPayload {
         return writer.bytes
     }
 
-    static func decode(_ bytes: [UInt8]) -> Result<CallAnswer, CallError> {
+    static func decode(_ bytes: [UInt8]) -> Result<CallReply, CallError> {
         do {
             var reader = ByteReader(bytes)
             switch try reader.read(UInt8.self) {

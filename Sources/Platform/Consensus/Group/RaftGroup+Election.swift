@@ -43,7 +43,7 @@ extension RaftGroup {
 
     /// Whether this term's leader has been in contact within the minimum election timeout (thesis, 4.2.3). Always true
     /// on a leader, which steps down by itself when it loses its quorum.
-    var hearsLeader: Bool { role == .leader || (leader != nil && electionElapsed < settings.electionTicks) }
+    var hasLeaderContact: Bool { role == .leader || (leader != nil && electionElapsed < settings.electionTicks) }
 
     mutating func resetElectionTimer() {
         electionElapsed = 0
@@ -84,7 +84,7 @@ extension RaftGroup {
 
     mutating func answerPreVote(_ message: RaftMessage, _ last: LogPosition) {
         // The candidate's term may be later, but a pre-vote changes no replica's term.
-        let granted = !hearsLeader && mayTrust(last)
+        let granted = !hasLeaderContact && mayTrust(last)
         send(to: message.from, .preVoteAnswer(campaign: message.term + 1, granted: granted))
         // There is no leader, and the candidate lacks an entry that this replica has, so this replica should campaign.
         if leader == nil, role == .follower, last < log.last, mayLead { campaignSoon() }
@@ -102,7 +102,7 @@ extension RaftGroup {
     ///
     /// A replica that detects the leader's loss slightly before the others is refused by them, and would otherwise wait
     /// for a whole election timeout.
-    mutating func askAgain(since before: Int) {
+    mutating func repeatPreVote(since before: Int) {
         let beat = electionElapsed / settings.heartbeatTicks
         guard beat > before / settings.heartbeatTicks, beat <= Self.preVoteRepeats else { return }
         for elector in electors where elector != id && votes[elector] != true {

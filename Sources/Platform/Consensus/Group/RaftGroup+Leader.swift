@@ -165,8 +165,8 @@ extension RaftGroup {
     /// it.
     mutating func announceAwaited(to position: Int) {
         let member = progress[position]
-        guard member.commitTold < awaitedCommit, member.match >= awaitedCommit else { return }
-        progress[position].commitTold = awaitedCommit
+        guard member.commitAnnounced < awaitedCommit, member.match >= awaitedCommit else { return }
+        progress[position].commitAnnounced = awaitedCommit
         send(to: member.id, .committed(through: awaitedCommit))
     }
 

@@ -30,7 +30,7 @@ struct LostTerm: Sendable {
     /// The earliest term in which each replica has sent a message.
     private var earliest: [ReplicaID: UInt64] = [:]
 
-    mutating func heard(_ replica: ReplicaID, in term: UInt64) {
+    mutating func record(_ replica: ReplicaID, in term: UInt64) {
         earliest[replica] = min(earliest[replica] ?? term, term)
     }
 

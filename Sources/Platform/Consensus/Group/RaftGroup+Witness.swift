@@ -31,7 +31,7 @@ extension RaftGroup {
     /// Handles the learner's vote request after ``askWitness()``. If the learner has at least this log's last entry, it
     /// gets the vote. Otherwise no replica knows more than this one, which continues with the log that it has. That
     /// does not apply to a log with a gap: as in a group without a learner, unreadable data needs an operator.
-    mutating func hear(witness replica: ReplicaID, _ last: LogPosition) {
+    mutating func takeVoteRequest(witness replica: ReplicaID, _ last: LogPosition) {
         guard last >= log.last, last.index > 0 else {
             if case .tailUncertain = condition { condition = .intact }
             send(to: replica, .voteAnswer(granted: false))

@@ -154,7 +154,7 @@ public struct RaftGroup: ~Copyable, Sendable {
                 if !mayCampaign { leader = nil }
                 campaign()
             } else if role == .preCandidate {
-                askAgain(since: before)
+                repeatPreVote(since: before)
             }
         }
     }
@@ -162,14 +162,18 @@ public struct RaftGroup: ~Copyable, Sendable {
     /// Handles a message from another replica. Invalid messages are dropped.
     public mutating func receive(_ message: RaftMessage) {
         guard message.to == id, message.from != id, message.isPlausible else { return }
-        lostTerm?.heard(message.from, in: message.term)
+        lostTerm?.record(message.from, in: message.term)
         guard admits(message) else { return }
         switch message.body {
         case .preVote(let last): answerPreVote(message, last)
         case .preVoteAnswer(let campaign, let granted):
             takePreVoteAnswer(from: message.from, campaign: campaign, granted: granted)
         case .requestVote(let last, _):
-            if isWitness(message.from) { hear(witness: message.from, last) } else { answerVote(message.from, last) }
+            if isWitness(message.from) {
+                takeVoteRequest(witness: message.from, last)
+            } else {
+                answerVote(message.from, last)
+            }
         case .voteAnswer(let granted): takeVoteAnswer(from: message.from, granted: granted)
         case .append(let previous, let entries, let commit):
             takeAppend(from: message.from, previous: previous, entries: entries, commit: commit)
@@ -213,7 +217,7 @@ public struct RaftGroup: ~Copyable, Sendable {
         case .requestVote(_, let isForced):
             // A replica in contact with a leader does not help to depose it (thesis, 4.2.3), unless that leader
             // requested the election.
-            if hearsLeader && !isForced { return false }
+            if hasLeaderContact && !isForced { return false }
             becomeFollower(in: message.term, of: nil)
         case .append, .heartbeat, .committed:
             mayHaveKnown(message.term, ledBy: message.from)

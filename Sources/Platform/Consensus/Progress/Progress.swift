@@ -23,7 +23,7 @@ struct Progress: Sendable {
     /// The commit index that the member has confirmed.
     var commitKnown: UInt64 = 0
     /// The last awaited commit that was announced to the member.
-    var commitTold: UInt64 = 0
+    var commitAnnounced: UInt64 = 0
     /// The last round of heartbeats that the member responded to.
     var round: UInt64 = 0
     var isVoter = false

@@ -9,11 +9,11 @@ extension Swim {
         let askHelpersAt = isLinked ? now + health.scaled(settings.probeTimeout) : now
         probes[lastNumber] = Probe(
             target: target, askHelpersAt: askHelpersAt, until: askHelpersAt + health.scaled(settings.indirectTimeout))
-        guard isLinked else { return lookAtProbes(now) }
+        guard isLinked else { return checkProbes(now) }
         send(GossipMessage(.ping(number: lastNumber), news: takeNews(for: target)), to: target)
     }
 
-    mutating func lookAtProbes(_ now: Instant) {
+    mutating func checkProbes(_ now: Instant) {
         for number in probes.keys.sorted() {
             guard var probe = probes[number] else { continue }
             if now >= probe.until {
@@ -90,7 +90,7 @@ extension Swim {
         send(GossipMessage(.ping(number: lastNumber), news: takeNews(for: target)), to: target)
     }
 
-    mutating func lookAtRelays(_ now: Instant) {
+    mutating func checkRelays(_ now: Instant) {
         for number in relays.keys.sorted() {
             guard let relay = relays[number], now >= relay.nackAt else { continue }
             relays[number] = nil
@@ -99,7 +99,7 @@ extension Swim {
     }
 
     /// Probes the peers whose links have broken and not come back, since other nodes may still reach them.
-    mutating func lookAtLost(_ now: Instant) {
+    mutating func checkLostLinks(_ now: Instant) {
         for peer in lost.keys.sorted() {
             guard let since = lost[peer], now - since >= health.scaled(settings.grace) else { continue }
             lost[peer] = nil
@@ -107,7 +107,7 @@ extension Swim {
         }
     }
 
-    mutating func lookAtSuspicions(_ now: Instant) {
+    mutating func checkSuspicions(_ now: Instant) {
         for target in suspicions.keys.sorted() {
             noteConfirmed(target)
             guard let suspicion = suspicions[target], now >= suspicion.deadline, let member = members[target] else {

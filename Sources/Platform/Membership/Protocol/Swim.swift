@@ -155,10 +155,10 @@ public struct Swim: Sendable {
     public mutating func tick(at now: Instant) {
         detectPause(at: now)
         lastTick = now
-        lookAtLost(now)
-        lookAtProbes(now)
-        lookAtRelays(now)
-        lookAtSuspicions(now)
+        checkLostLinks(now)
+        checkProbes(now)
+        checkRelays(now)
+        checkSuspicions(now)
         if now >= nextProbe {
             nextProbe = now + health.scaled(settings.probeInterval)
             if let target = order.takeNext(random: &random, where: { members[$0]?.status.takesPart ?? false }) {
@@ -188,9 +188,9 @@ public struct Swim: Sendable {
     public mutating func leave() {
         guard !isLeaving else { return }
         isLeaving = true
-        let word = MemberNews(id, incarnation: incarnation, .left)
-        news.add(word)
-        for peer in links.sorted() { send(GossipMessage(.gossip, news: [word]), to: peer) }
+        let update = MemberNews(id, incarnation: incarnation, .left)
+        news.add(update)
+        for peer in links.sorted() { send(GossipMessage(.gossip, news: [update]), to: peer) }
     }
 
     // MARK: Internals
@@ -202,12 +202,12 @@ public struct Swim: Sendable {
     /// Raises this node's incarnation above one that appeared in gossip, and announces it.
     mutating func raise(above seen: UInt64) {
         if planted != .sameIncarnation { incarnation = max(incarnation, seen) + 1 }
-        tell(ownNews())
+        spread(ownNews())
     }
 
     /// Queues an update, to be gossiped at the next tick.
-    mutating func tell(_ word: MemberNews) {
-        news.add(word)
+    mutating func spread(_ update: MemberNews) {
+        news.add(update)
         nextGossip = lastTick
     }
 
@@ -221,11 +221,11 @@ public struct Swim: Sendable {
     /// (Lifeguard, section IV-C).
     mutating func takeNews(for peer: NodeID) -> [MemberNews] {
         let first = settings.isLifeguard ? accusation(of: peer) : nil
-        var words = news.take(
+        var updates = news.take(
             bytes: settings.newsBytes - (first?.encoded.count ?? 0),
             limit: settings.transmissions(members: participants), first: settings.isLifeguard ? peer : nil)
-        if let first, !words.contains(first) { words.insert(first, at: 0) }
-        return words
+        if let first, !updates.contains(first) { updates.insert(first, at: 0) }
+        return updates
     }
 
     private func accusation(of peer: NodeID) -> MemberNews? {
@@ -249,9 +249,9 @@ public struct Swim: Sendable {
     private mutating func gossip(at now: Instant) {
         nextGossip = now + settings.gossipInterval
         for peer in choose(settings.gossipFanout, where: { $0.status != .left }) {
-            let words = takeNews(for: peer)
-            if words.isEmpty { return }
-            send(GossipMessage(.gossip, news: words), to: peer)
+            let updates = takeNews(for: peer)
+            if updates.isEmpty { return }
+            send(GossipMessage(.gossip, news: updates), to: peer)
         }
     }
 

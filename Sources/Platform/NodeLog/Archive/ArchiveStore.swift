@@ -169,7 +169,7 @@ public struct ArchiveStore {
             return true
         } catch {
             // A failed merge is retried with the next part.
-            if case .damaged(let name) = error { try? distrust(name, group: group) }
+            if case .damaged(let name) = error { try? quarantine(name, group: group) }
             lanes[level].merge.take()?.cancel()
             return false
         }
@@ -193,14 +193,14 @@ public struct ArchiveStore {
     }
 
     /// Deletes the files of this part's series that contain only earlier parts.
-    public func letGo(before part: UInt64, group: UInt32) throws(ArchiveError) {
+    public func drop(before part: UInt64, group: UInt32) throws(ArchiveError) {
         let series = ArchiveSeries(part: part)
         let expired = try Self.all(on: disk, group: group).filter { $0.series == series && $0.parts.upperBound <= part }
         try remove(expired, group: group)
     }
 
     /// Renames a file that was found damaged. Its parts count as missing from now on.
-    public func distrust(_ name: ArchiveName, group: UInt32) throws(ArchiveError) {
+    public func quarantine(_ name: ArchiveName, group: UInt32) throws(ArchiveError) {
         let path = name.path(in: group)
         try ArchiveError.onDisk { () throws(DiskError) in
             guard try disk.list(ArchiveName.folder(of: group)).contains(where: { ArchiveName(file: $0) == name }) else {
@@ -214,7 +214,7 @@ public struct ArchiveStore {
     /// Deletes the files of a group that this node no longer hosts.
     public mutating func forget(group: UInt32) throws(ArchiveError) {
         waiting[group] = nil
-        letGo { $0.hasPrefix(ArchiveName.folder(of: group)) }
+        drop { $0.hasPrefix(ArchiveName.folder(of: group)) }
         for level in lanes.indices {
             lanes[level].groups.removeAll { $0 == group }
             if lanes[level].merge?.group == group { lanes[level].merge.take()?.cancel() }
@@ -240,7 +240,7 @@ public struct ArchiveStore {
         }
         if offset == 0 {
             do throws(ArchiveError) { try verify(name, group: group) } catch {
-                if case .damaged = error { try distrust(name, group: group) }
+                if case .damaged = error { try quarantine(name, group: group) }
                 throw error
             }
         }
@@ -261,7 +261,7 @@ public struct ArchiveStore {
         let path = name.path(in: group) + Self.incoming
         if arriving[path]?.total != total {
             let isCrowded = arriving.count >= Self.arrivingLimit
-            letGo { $0 == path || isCrowded }
+            drop { $0 == path || isCrowded }
             try makeFolder(of: group)
             let file = try ArchiveError.onDisk { () throws(DiskError) in
                 try disk.clear(path)
@@ -278,7 +278,7 @@ public struct ArchiveStore {
             if next == total { try open.file.sync() }
         } catch {
             // After a failed sync, the file's content is unknown.
-            letGo { $0 == path }
+            drop { $0 == path }
             throw .disk(error)
         }
         arriving[path]?.offset = next
@@ -290,13 +290,13 @@ public struct ArchiveStore {
             try ArchiveError.onDisk { () throws(DiskError) in try disk.syncDirectory(ArchiveName.folder(of: group)) }
             try verify(name, group: group)
         } catch {
-            try distrust(name, group: group)
+            try quarantine(name, group: group)
             throw error
         }
         return nil
     }
 
-    private mutating func letGo(_ condition: (String) -> Bool) {
+    private mutating func drop(_ condition: (String) -> Bool) {
         for path in arriving.keys.filter(condition) { arriving.removeValue(forKey: path)?.file.close() }
     }
 

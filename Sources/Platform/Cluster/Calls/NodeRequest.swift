@@ -2,7 +2,7 @@ internal import Primitives
 
 /// A request that addresses a node rather than an entity. It is the payload of a `nodeCall` frame on the `calls` link,
 /// and the response is a `reply` frame.
-enum NodeQuestion: WireValue, Equatable {
+enum NodeRequest: WireValue, Equatable {
     /// The status of the node's replicas: a list of ``ShardReport``.
     case shards
     /// Transfers a shard's leadership. The reply is a flag: whether the transfer has started.
@@ -35,10 +35,10 @@ enum NodeQuestion: WireValue, Equatable {
     func encode(into writer: inout ByteWriter) {
         switch self {
         case .shards: writer.write(UInt8(1))
-        case .transfer(let shard, let heir):
+        case .transfer(let shard, let successor):
             writer.write(UInt8(2))
             writer.write(shard.number)
-            writer.write(heir.name)
+            writer.write(successor.name)
         case .map(let epoch):
             writer.write(UInt8(3))
             writer.write(epoch)

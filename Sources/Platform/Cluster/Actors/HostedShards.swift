@@ -1,7 +1,7 @@
 internal import Primitives
 
 /// The shards that a node hosts.
-struct KeptShards {
+struct HostedShards {
     private var byNumber: [Shard?]
     /// Cached, because every tick iterates over them.
     private(set) var inOrder: [Shard] = []

@@ -2,14 +2,14 @@ import Cluster
 import Primitives
 import Testing
 
-@Suite struct CallTriesTests {
+@Suite struct CallRetriesTests {
     private let unknown = CallError.outcomeUnknown("the connection was lost")
 
     /// What the caller is told, and after which time, when the tries fail like this and the last failure goes on.
     private func end(
         _ failures: [CallError], timeout: TimeSpan = .seconds(10), mayRepeat: Bool
     ) -> (CallError, TimeSpan) {
-        var tries = CallTries(until: .zero + timeout, mayRepeat: mayRepeat)
+        var tries = CallRetries(until: .zero + timeout, mayRepeat: mayRepeat)
         var now = Instant.zero
         for number in 0..<1_000 {
             switch tries.next(after: failures[min(number, failures.count - 1)], at: now) {
@@ -44,9 +44,9 @@ import Testing
 
     /// Else a call that had no answer in its time would take as long once more.
     @Test func `patience ends when it would have without a failure`() {
-        var tries = CallTries(until: .zero + .seconds(5), mayRepeat: true)
+        var tries = CallRetries(until: .zero + .seconds(5), mayRepeat: true)
         #expect(tries.next(after: unknown, at: .zero + .seconds(5)) == .fail(unknown))
-        tries = CallTries(until: .zero + .seconds(5), mayRepeat: true)
+        tries = CallRetries(until: .zero + .seconds(5), mayRepeat: true)
         #expect(tries.next(after: unknown, at: .zero + .seconds(4)) == .again(after: .milliseconds(20)))
         #expect(tries.next(after: .notExecuted(.notConnected), at: .zero + .seconds(5)) == .fail(unknown))
     }

@@ -5,7 +5,7 @@ package import Primitives
 /// A call that was certainly not executed is retried for ``TandemSystem/holdTime``. After an unknown outcome, a call is
 /// retried only if repeating it is harmless, and until the caller's timeout. Once one attempt has an unknown outcome,
 /// so has the call, until a later attempt gets a reply.
-package struct CallTries: Sendable {
+package struct CallRetries: Sendable {
     package enum Next: Sendable, Equatable {
         case again(after: TimeSpan)
         case fail(CallError)

@@ -16,8 +16,8 @@ extension ClusterNode {
     /// - Returns: false if the node does not lead the shard, or if the successor is not ready: it has no replica, does
     ///   not respond, or lags too far.
     /// - Throws: ``CallError`` if there is no connection, or no reply in time.
-    public func transfer(_ shard: ShardID, from leader: NodeID, to heir: NodeID) async throws -> Bool {
-        var reader = ByteReader(try await ask(.transfer(shard, to: heir), of: leader))
+    public func transfer(_ shard: ShardID, from leader: NodeID, to successor: NodeID) async throws -> Bool {
+        var reader = ByteReader(try await ask(.transfer(shard, to: successor), of: leader))
         return try reader.readFlag()
     }
 
@@ -44,14 +44,14 @@ extension ClusterNode {
         return try reader.readFlag()
     }
 
-    func ask(_ question: NodeQuestion, of peer: NodeID) async throws -> [UInt8] {
+    func ask(_ question: NodeRequest, of peer: NodeID) async throws -> [UInt8] {
         try await withCheckedThrowingContinuation { continuation in
             ask(question, of: peer) { continuation.resume(with: $0.mapError { $0 as any Error }) }
         }
     }
 
     func ask(
-        _ question: NodeQuestion, of peer: NodeID,
+        _ question: NodeRequest, of peer: NodeID,
         complete: @escaping @Sendable (Result<[UInt8], CallError>) -> Void
     ) {
         if peer == id { return answer(question) { complete(.success($0)) } }
@@ -69,7 +69,7 @@ extension ClusterNode {
         if !send(frame, to: peer, on: .calls) { calls.end(request, .failure(.notExecuted(.notConnected))) }
     }
 
-    private func answer(_ question: NodeQuestion, _ respond: @escaping @Sendable ([UInt8]) -> Void) {
+    private func answer(_ question: NodeRequest, _ respond: @escaping @Sendable ([UInt8]) -> Void) {
         var writer = ByteWriter()
         switch question {
         case .shards:
@@ -97,12 +97,12 @@ extension ClusterNode {
             let map = map
             writer.write(map.epoch > epoch ? map : nil)
             respond(writer.bytes)
-        case .transfer(let shard, let heir):
+        case .transfer(let shard, let successor):
             guard shard.number < settings.map.groupCount else {
                 writer.write(false)
                 return respond(writer.bytes)
             }
-            world.log.transfer(shard, to: heir) { respond(Self.flag($0)) }
+            world.log.transfer(shard, to: successor) { respond(Self.flag($0)) }
         }
     }
 
@@ -115,7 +115,7 @@ extension ClusterNode {
     /// Serves a request from a peer.
     func question(_ frame: Frame, from peer: NodeID) {
         do {
-            answer(try NodeQuestion(decoding: frame.payload)) { [self] bytes in
+            answer(try NodeRequest(decoding: frame.payload)) { [self] bytes in
                 let reply = Frame(
                     .reply, request: frame.request, payload: ReplyPayload.encode(.success(.bytes(bytes))))
                 _ = send(reply, to: peer, on: .calls)
