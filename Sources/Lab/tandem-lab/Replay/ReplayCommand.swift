@@ -16,7 +16,9 @@ struct ReplayCommand: ParsableCommand {
             cannot be read.
             """)
 
-    @Argument(help: "The scenario, for example Tests/Cluster/ScenarioTests/Scenarios/1-oldest-first.json.", completion: .file())
+    @Argument(
+        help: "The scenario, for example Tests/Cluster/ScenarioTests/Scenarios/1-oldest-first.json.",
+        completion: .file())
     var file: String
 
     @Option(help: "Where to write the result; without it, standard output.", completion: .file())
