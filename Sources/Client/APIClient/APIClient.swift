@@ -2,7 +2,7 @@ public import NIOCore
 import NIOHTTP1
 import Synchronization
 
-/// A client of the HTTP API of a cluster: any of its servers answers any request.
+/// A client of a cluster's HTTP API. Any of its servers can serve any request.
 ///
 /// HTTP/1.1, with kept-alive connections, at most ``ClientLimits/connectionsPerServer`` of them per server. Requests go to the
 /// servers in turn. All methods may be called from any task; connections close when the client is released.
@@ -15,7 +15,7 @@ public final class APIClient: Sendable {
     private static let agent = "tandem-client/1"
 
     private let servers: [Server]
-    /// Said instead of an attempt if there is no usable server at all.
+    /// The error that calls report at once if there is no usable server.
     private let complaint: String?
     private let token: String?
     private let headers: [(String, String)]
@@ -27,7 +27,7 @@ public final class APIClient: Sendable {
     ///   - token: sent as `Authorization: Bearer`.
     ///   - authorityFile: PEM file of the authority behind the servers' certificates; nil for the system's authorities.
     ///   - headers: header fields of every request.
-    ///   - group: the event loops that carry the connections; stays the caller's, who shuts it down after the client.
+    ///   - group: the event loops for the connections. The caller owns it, and shuts it down after the client.
     ///   - timeout: for one call of ``send(_:_:body:headers:)``, waiting for a connection included; for ``events(_:lastEventID:)``
     ///     the time until connected.
     public init(
@@ -56,7 +56,7 @@ public final class APIClient: Sendable {
         for server in servers { server.pool.closeIdle() }
     }
 
-    /// Sends one request and returns the answer, whatever its status.
+    /// Sends one request and returns the response, whatever its status.
     ///
     /// Goes to the next server only if a connection failed before anything was sent. Throws ``APIClientError``, or
     /// `CancellationError` if the task is cancelled; unless the error says that nothing was sent, the request may have been carried
@@ -101,9 +101,9 @@ public final class APIClient: Sendable {
 
     /// Opens one stream of server-sent events; it ends when the server ends it or the connection is lost.
     ///
-    /// Stop reading (or cancel the reading task) to close it. It throws ``APIClientError``: `notReachable` if no server could be
-    /// reached, `malformedResponse` with the status if the server refused, `timedOut` after a long silence, `tooLarge` if
-    /// ``ClientLimits/unreadEvents`` were not read. To go on, call again with the identifier of the last event.
+    /// Stop reading (or cancel the reading task) to close it. It throws
+    /// ``APIClientError``: `notReachable` if no server could be reached, `malformedResponse` with the status if the server refused, `timedOut` after a long silence, `tooLarge` if ``ClientLimits/unreadEvents``
+    /// were not read. To resume, call again with the identifier of the last event.
     /// - Parameters:
     ///   - path: path and query, percent-encoded, beginning with `/`.
     ///   - lastEventID: sent as `Last-Event-ID`.
@@ -148,12 +148,13 @@ public final class APIClient: Sendable {
     private func send(
         _ head: HTTPRequestHead, _ body: [UInt8]?, to pool: ConnectionPool, until deadline: NIODeadline
     ) async throws -> APIResponse? {
-        // Each round uses up one kept connection that the server had closed, so there are few.
+        // Each round discards one pooled connection that the server had closed, so there are few rounds.
         while true {
             let connection: HTTPConnection
             let isFresh: Bool
             do {
-                // What is sent has as much time for its answer as it waited at most: sent later, nobody would hear what came of it.
+                // Wait for a connection for at most half of the remaining time. A request that is sent later would
+                // probably time out with an unknown outcome.
                 let left = deadline - .now()
                 (connection, isFresh) = try await pool.acquire(until: deadline - .nanoseconds(left.nanoseconds / 2))
             } catch APIClientError.notReachable(let reason) {

@@ -1,20 +1,20 @@
-/// Why there is no answer to a request. An answer with an error status is not an error of this type.
+/// The reason why a request got no response. A response with an error status is not an error of this type.
 public enum APIClientError: Error, Sendable, Equatable {
     /// No connection: nothing was sent.
     case notReachable(String)
-    /// The connection ended before the answer was complete. The request may have been carried out: repeat a POST with the
-    /// same `Idempotency-Key`.
+    /// The connection ended before the response was complete. The request may have been carried out: repeat a POST with
+    /// the same `Idempotency-Key`.
     case connectionLost(String)
     /// The time limit passed first. The request may have been carried out: repeat a POST with the same `Idempotency-Key`.
     case timedOut
-    /// What came is not an answer of the expected form. The request may have been carried out.
+    /// The response is malformed. The request may have been carried out.
     case malformedResponse(String)
-    /// The answer, an event, or the events nobody read are above the limits of ``ClientLimits``.
+    /// The response, an event, or the number of unread events exceeds ``ClientLimits``.
     case tooLarge
 }
 
 extension APIClientError {
-    /// Whether there was no connection, or none for long enough.
+    /// Whether the connection could not be opened, or was lost.
     public var isOfConnection: Bool {
         switch self {
         case .notReachable, .connectionLost: true

@@ -1,4 +1,4 @@
-/// The complete answer of a server to one request.
+/// The complete response of a server to one request.
 public struct APIResponse: Sendable {
     /// The HTTP status code, 200 to 599.
     public let status: Int

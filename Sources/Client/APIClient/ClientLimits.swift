@@ -4,7 +4,7 @@ public enum ClientLimits {
     public static let bodyBytes = 44 * 1024 * 1024
     /// Bytes of one server-sent event, and of one of its lines.
     public static let eventBytes = 1024 * 1024
-    /// Events received that nobody has read yet; beyond it the stream ends with ``APIClientError/tooLarge``.
+    /// Events received but not read yet; beyond it the stream ends with ``APIClientError/tooLarge``.
     public static let unreadEvents = 1_000
     /// Connections open at once to one server, event streams not counted.
     public static let connectionsPerServer = 64

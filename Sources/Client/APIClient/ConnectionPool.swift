@@ -4,8 +4,8 @@ import Synchronization
 
 /// The connections to one server that serve requests: reused, and never more than a limit.
 ///
-/// Of the requests that wait for one the newest goes first. Where more come than the server answers, the oldest first would
-/// give every connection to a request whose time is almost over: all would be sent, and none answered in time.
+/// The newest waiting request gets the next connection. Under overload, oldest-first would give every connection to a
+/// request that is about to time out: all would be sent, and none would get a response in time.
 final class ConnectionPool: Sendable {
     private struct Waiter {
         let number: UInt64
@@ -60,7 +60,7 @@ final class ConnectionPool: Sendable {
         }
     }
 
-    /// Gives a connection back after an answer that leaves it usable.
+    /// Returns a connection to the pool after a response that leaves it usable.
     func release(_ connection: HTTPConnection) {
         let waiter: Waiter? = state.withLock { state in
             guard connection.isActive else { return nil }
@@ -71,7 +71,7 @@ final class ConnectionPool: Sendable {
         waiter?.turn.succeed(connection)
     }
 
-    /// Closes what is idle; connections in use close when their answers have come.
+    /// Closes the idle connections. Those in use close after their responses.
     func closeIdle() {
         let idle = state.withLock { state in
             defer { state.idle = [] }
@@ -121,7 +121,7 @@ final class ConnectionPool: Sendable {
         return connection
     }
 
-    /// One connection less: who waits may open its own.
+    /// Records that a connection has closed, so that a waiter may open its own.
     private func slotFreed() {
         let waiter: Waiter? = state.withLock { state in
             if let newest = state.waiting.popLast() { return newest }
@@ -131,7 +131,8 @@ final class ConnectionPool: Sendable {
         waiter?.turn.succeed(nil)
     }
 
-    /// Whoever takes a waiter out of the list completes its promise, so a connection is never handed to one that left.
+    /// The code that removes a waiter from the list completes its promise, so a connection never goes to one that has
+    /// left.
     private func giveUp(_ number: UInt64) {
         let waiter: Waiter? = state.withLock { state in
             guard let index = state.waiting.firstIndex(where: { $0.number == number }) else { return nil }

@@ -1,19 +1,19 @@
 import NIOCore
 import NIOHTTP1
 
-/// Hands the events of one `text/event-stream` answer to a stream, until either side ends it.
+/// Hands the events of one `text/event-stream` response to a stream, until either side ends it.
 final class EventStreamHandler: ChannelInboundHandler {
     typealias InboundIn = HTTPClientResponsePart
 
     private enum State {
         case waiting
         case streaming(ServerSentEventParser)
-        /// An answer with another status or type: its body says why.
+        /// A response with another status or content type. Its body has the reason.
         case refused(HTTPResponseHead, body: [UInt8])
         case ended
     }
 
-    /// As much of a refusal's body goes into the error's text.
+    /// The most bytes of a refusal's body that go into the error's text.
     private static let refusalBytes = 4 * 1024
 
     private let events: AsyncThrowingStream<ServerSentEvent, any Error>.Continuation

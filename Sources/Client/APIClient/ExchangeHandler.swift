@@ -1,7 +1,7 @@
 import NIOCore
 import NIOHTTP1
 
-/// Turns one ``HTTPExchange`` after the other into HTTP parts, and the parts of the answer into an ``APIResponse``.
+/// Turns one ``HTTPExchange`` after the other into HTTP parts, and the parts of the response into an ``APIResponse``.
 final class ExchangeHandler: ChannelDuplexHandler {
     typealias InboundIn = HTTPClientResponsePart
     typealias OutboundIn = HTTPExchange
@@ -9,7 +9,7 @@ final class ExchangeHandler: ChannelDuplexHandler {
 
     private enum State {
         case idle
-        /// The request was written; no part of its answer has come.
+        /// The request was written; no part of its response has arrived.
         case waiting(HTTPExchange)
         case receiving(HTTPExchange, HTTPResponseHead)
         /// Nothing may be sent any more.

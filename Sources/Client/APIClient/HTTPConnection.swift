@@ -15,7 +15,7 @@ final class HTTPConnection: Sendable {
         channel.close(promise: nil)
     }
 
-    /// Sends one request and returns its answer.
+    /// Sends one request and returns its response.
     ///
     /// Throws `HTTPExchange.NotSent` if nothing was written, else ``APIClientError`` or `CancellationError`; the connection is
     /// closed then.

@@ -1,7 +1,7 @@
 import NIOCore
 import NIOHTTP1
 
-/// One request on its way over a connection, and where its answer goes.
+/// One request in flight on a connection, with the destination of its response.
 struct HTTPExchange: Sendable {
     struct Answer: Sendable {
         let response: APIResponse

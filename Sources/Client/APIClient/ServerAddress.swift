@@ -1,10 +1,10 @@
-/// Where a server listens: `http://host[:port]` or `https://host[:port]`, nothing behind it but an optional `/`.
+/// Where a server listens: `http://host[:port]` or `https://host[:port]`, followed by at most a `/`.
 struct ServerAddress: Sendable, Equatable, CustomStringConvertible {
     let isSecure: Bool
     let host: String
     let port: Int
 
-    /// `nil` unless the text has exactly that form. An IPv6 address stands in brackets.
+    /// `nil` unless the text has exactly that form. An IPv6 address must be in brackets.
     init?(_ text: String) {
         let rest: Substring
         if text.hasPrefix("http://") {

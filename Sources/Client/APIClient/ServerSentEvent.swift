@@ -1,4 +1,4 @@
-/// One event of a `text/event-stream` answer.
+/// One event of a `text/event-stream` response.
 public struct ServerSentEvent: Sendable, Equatable {
     /// The identifier to resume after (`Last-Event-ID`): of this event or, if it has none, of the last one that had.
     public let id: String?

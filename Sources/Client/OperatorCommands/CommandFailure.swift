@@ -7,7 +7,7 @@ package enum ExitStatus: Int32, Sendable {
     case failed = 1
     case usage = 2
     case notReachable = 3
-    /// No answer in time: the operation may still go on.
+    /// No response in time. The operation may still be running.
     case timedOut = 4
 }
 
@@ -21,7 +21,7 @@ package struct CommandFailure: Error, Sendable, Equatable {
         self.text = text
     }
 
-    /// The failure behind an error of the client; other errors count as failed.
+    /// Converts an error of the client. Any other error counts as `failed`.
     init(_ error: any Error, doing what: String) {
         switch error {
         case let failure as CommandFailure:

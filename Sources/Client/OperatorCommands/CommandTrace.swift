@@ -13,7 +13,7 @@ package struct CommandTrace: Sendable {
         traceparent = "00-\(id)-\(Self.digits())-01"
     }
 
-    /// The one of this run; the first use writes its id to standard error.
+    /// The trace of this run. The first use writes its id to standard error.
     static let announced: CommandTrace = {
         let trace = CommandTrace()
         Console.complain("trace \(trace.id)")

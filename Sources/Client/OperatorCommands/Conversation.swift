@@ -79,7 +79,7 @@ struct Conversation: AsyncParsableCommand {
         }
     }
 
-    /// The conversation, or what the API tells of it under `path`.
+    /// Reads the conversation, or its subresource at `path`.
     private static func read(_ id: String, _ path: String = "", from client: APIClient) async throws -> JSONValue {
         let response: APIResponse
         do {

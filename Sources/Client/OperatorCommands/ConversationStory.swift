@@ -1,13 +1,13 @@
 import Foundation
 package import JSONDocuments
 
-/// What `tandemctl conversation explain` says: why each offer was made, and why a conversation waits now.
+/// The output of `tandemctl conversation explain`: why each offer was made, and why a conversation waits now.
 package struct ConversationStory {
     private let conversation: JSONValue
     private let explanations: [JSONValue]
     private let now: JSONValue
 
-    /// - Parameters: the answers of `/conversations/{id}`, its `/explanations` and its `/explanation`.
+    /// - Parameters: the responses of `/conversations/{id}`, its `/explanations` and its `/explanation`.
     package init(_ conversation: JSONValue, _ explanations: JSONValue, _ now: JSONValue) {
         self.conversation = conversation
         self.explanations = explanations["items"]?.list ?? []
@@ -132,7 +132,7 @@ package struct ConversationStory {
         return chosen + crew(offer) + "."
     }
 
-    /// Whom the queue knew of, to stand at the end of a sentence.
+    /// Describes the agents that the queue knew, as the end of a sentence.
     private func crew(_ offer: JSONValue) -> String {
         guard let agents = offer["agents"] else { return "" }
         let (onQueue, free) = (count(agents, "onQueue"), count(agents, "free"))
@@ -203,7 +203,7 @@ package struct ConversationStory {
         return Int64(exactly: tenths).map(String.init) ?? String(tenths)
     }
 
-    /// ` at 25 s`: so long after the wait began; nothing for its beginning.
+    /// Returns ` at 25 s`, counted from the start of the wait; nothing for the start itself.
     private static func moment(_ word: String, _ time: JSONValue?, of answer: JSONValue) -> String {
         guard let start = answer["waitingSince"]?.time, let end = time?.time, end.timeIntervalSince(start) >= 0.5
         else { return "" }

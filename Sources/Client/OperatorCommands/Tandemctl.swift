@@ -22,7 +22,7 @@ public struct Tandemctl: AsyncParsableCommand {
 
     public init() {}
 
-    /// Carries out what the arguments of the process ask for; ends the process with an ``ExitStatus`` other than 0 where that fails.
+    /// Runs the command that the arguments name. If it fails, exits with an ``ExitStatus`` other than 0.
     public static func main() async {
         do {
             var command = try parseAsRoot(ServerOptions.movedAfterCommand(Array(CommandLine.arguments.dropFirst())))

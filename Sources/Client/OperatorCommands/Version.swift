@@ -2,7 +2,7 @@ import ArgumentParser
 
 /// `tandemctl version`.
 struct Version: ParsableCommand {
-    /// Of this program; a cluster's nodes show theirs in `tandemctl status`.
+    /// The version of this program. `tandemctl status` shows those of the nodes.
     static let number = "0.1.0"
 
     static let configuration = CommandConfiguration(abstract: "Show the version of this program.")

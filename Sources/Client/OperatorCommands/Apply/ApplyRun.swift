@@ -77,7 +77,7 @@ package struct ApplyRun: Sendable {
         }
     }
 
-    /// What a refusal says (RFC 9457): each field with its pointer, or the detail, or the status alone.
+    /// Returns the reasons of a refusal (RFC 9457): each field with its pointer, or the detail, or only the status.
     package static func reasons(_ response: APIResponse) -> [String] {
         guard let problem = try? JSONValue(json: response.body) else { return ["status \(response.status)"] }
         let fields = (problem["errors"]?.list ?? []).map { error in

@@ -45,7 +45,8 @@ struct Backup: AsyncParsableCommand {
         }
     }
 
-    /// Without its keys no backup is of use, and a cluster that was lost has none.
+    /// Refuses to overwrite another cluster's keys: its backups are useless without them, and a lost cluster cannot
+    /// supply them again.
     private static func expectKeys(_ path: String, of cluster: String) throws {
         guard let known = try BackupFile.cluster(of: path, .keys), known != cluster else { return }
         throw CommandFailure(
@@ -54,7 +55,7 @@ struct Backup: AsyncParsableCommand {
                 + "Restore with it what is missing, then name a new file.")
     }
 
-    /// Before a backup is read, which gives keys to customers who have none.
+    /// Checks the key file before a backup is read, because that read creates keys for customers who have none.
     static func expectKeys(_ path: String, from client: APIClient) async throws -> BackupHeader {
         let header = try header(of: await page(of: "backups", after: nil, from: client))
         try expectKeys(path, of: header.cluster)
@@ -68,10 +69,10 @@ struct Backup: AsyncParsableCommand {
         return header
     }
 
-    /// Writes the file of keys anew, and tells the erasures that wait for it.
-    /// - Returns: of how many customers and conversations it has the keys.
+    /// Rewrites the file of keys, and notifies the erasures that wait for it.
+    /// - Returns: the number of customers and conversations whose keys it has.
     static func writeKeys(_ path: String, _ options: ServerOptions) async throws -> Int {
-        // Of two at once, the older keys could come to stand last.
+        // Without the lock, two concurrent runs could leave the older keys in the file.
         let lock = try PrivateFile.lockFolder(of: path)
         defer { try? lock.close() }
         let client = try options.client()
@@ -133,7 +134,7 @@ struct BackupCreate: AsyncParsableCommand {
         }
         let records = try await Backup.write(file, .records, of: "backups", from: client).count
         try draft?.finish()
-        // Afterwards: whoever is in the backup has its key here.
+        // The keys come last, so that they cover everything in the backup.
         let holders = try await Backup.writeKeys(keys, options)
         Console.say(
             "\(file) has \(records) records, and \(keys) the keys of \(holders) customers and anonymous conversations. "

@@ -2,10 +2,9 @@ import Foundation
 package import JSONDocuments
 import Primitives
 
-/// A file of a backup: a line of JSON for each record, one that says what it is before them, and one behind them by which it is seen to be
-/// whole.
+/// A backup file: a header line, one line of JSON for each record, and a trailer that proves the file complete.
 package enum BackupFile {
-    /// Also what its first line says.
+    /// The kind of file, as its first line names it.
     package enum Kind: String, Sendable {
         case records = "tandem-backup"
         case keys = "tandem-backup-keys"
@@ -14,7 +13,7 @@ package enum BackupFile {
 
     private static let end = "end"
 
-    /// Writes a file as a whole: one that is there already stays until then.
+    /// Writes a file atomically. An existing file stays until the new one is complete.
     package struct Writer {
         private let file: PrivateFile
         private var sum: UInt64 = 0
@@ -43,8 +42,8 @@ package enum BackupFile {
         package func discard() { file.discard() }
     }
 
-    /// Of which cluster a file is; nil where there is none.
-    /// - Throws: a ``CommandFailure`` where it is something else.
+    /// Returns the cluster that a file belongs to, or nil if there is no file.
+    /// - Throws: a ``CommandFailure`` if the file is of another kind.
     package static func cluster(of path: String, _ kind: Kind) throws -> String? {
         guard FileManager.default.fileExists(atPath: path) else { return nil }
         guard let head = FileHandle(forReadingAtPath: path).flatMap({ try? $0.read(upToCount: 4_096) }) else {
@@ -53,9 +52,9 @@ package enum BackupFile {
         return try BackupHeader(line: Array(head.prefix { $0 != UInt8(ascii: "\n") }), of: path, kind).cluster
     }
 
-    /// Reads all records, each as it stands in its line.
+    /// Reads all records, one from each line.
     /// - Returns: the file's header.
-    /// - Throws: a ``CommandFailure`` where it is no such file, or not all of one.
+    /// - Throws: a ``CommandFailure`` if the file is of another kind or incomplete.
     @discardableResult
     package static func read(
         _ path: String, _ kind: Kind, each: (JSONValue) async throws -> Void
@@ -70,7 +69,7 @@ package enum BackupFile {
         return try reader.finish()
     }
 
-    /// Takes the bytes of a file, cut anywhere; throws a ``CommandFailure`` where it is no such file, or not all of one.
+    /// Parses a file in chunks of any size. Throws a ``CommandFailure`` if the file is of another kind or incomplete.
     package struct Reader {
         /// Bytes of one line, far more than any record has.
         private static let lineLimit = 64 << 20

@@ -28,7 +28,7 @@ struct BackupRestore: AsyncParsableCommand {
             if let holder = RestoreRun.holder(of: record) { known[holder] = record["keys"] }
             digests.take(record)
         }
-        // The whole file is looked at before anything is done.
+        // Verify the whole file before changing anything.
         var count = 0
         let header = try await BackupFile.read(file, .records) { _ in count += 1 }
         guard header.cluster == keysHeader.cluster else {
@@ -88,14 +88,14 @@ struct BackupRestore: AsyncParsableCommand {
     }
 }
 
-/// Sends the records of a backup, kind after kind, so that each finds what it needs.
+/// Sends the records of a backup kind by kind, so that each record's dependencies exist before it.
 struct RestoreRun {
-    /// In this order.
+    /// The kinds, in the order in which they are sent.
     static let kinds = [
         "document", "ruleData", "customer", "journey", "conversation", "transcript", "workItem", "workItemHistory",
     ]
     private static let lines = 500
-    /// Of one request; a record alone may have more.
+    /// The size of one request. A single record may exceed it.
     private static let bytes = 256 << 10
 
     struct Tally {
@@ -105,23 +105,23 @@ struct RestoreRun {
     }
 
     private(set) var tally = Tally()
-    /// What was not taken, and why.
+    /// The refused records, with the reasons.
     private(set) var refused: [(record: String, reason: String)] = []
     private let keys: [String: JSONValue]
     private let client: APIClient
     private var batch: [(record: JSONValue, line: [UInt8])] = []
     private var size = 0
-    /// Names each request, so that it may be sent again.
+    /// Part of each request's idempotency key, so that it can be retried.
     private let id = UUID().uuidString
     private var requests = 0
-    /// What the cluster could not do now.
+    /// The number of records that the cluster could not process yet.
     private var left = 0
-    /// Documents that name others, which may come behind them.
+    /// Documents that refer to others which may come later.
     private var early: [JSONValue] = []
 
     init(keys: [String: JSONValue], client: APIClient) { (self.keys, self.client) = (keys, client) }
 
-    /// Whose keys a line of either file has or needs.
+    /// Returns the entity whose keys a line of either file holds or needs.
     static func holder(of line: JSONValue) -> String? {
         for kind in ["customer", "conversation"] {
             if let id = line[kind]?.shown { return "\(kind) \(id)" }
@@ -141,11 +141,11 @@ struct RestoreRun {
         size += line.count
     }
 
-    /// All records of a kind were taken.
-    /// - Throws: a ``CommandFailure`` where some are still to be done: those of the next kind would not find them.
+    /// Finishes sending the records of one kind.
+    /// - Throws: a ``CommandFailure`` if some are still pending, because records of the next kind would not find them.
     mutating func finish(_ kind: String) async throws {
         try await send()
-        // As long as some find what they name, the others may, too.
+        // Retry as long as some succeed, since the others may refer to those.
         while kind == Self.kinds[0], !early.isEmpty {
             let (left, complaints) = (early, refused)
             (early, refused) = ([], [])
@@ -174,7 +174,7 @@ struct RestoreRun {
             try await Task.sleep(for: .seconds(1))
             results = try await send(body, of: records.count)
         }
-        // Of whatever has no result nobody knows what became.
+        // A record without a result has an unknown outcome.
         left += max(0, records.count - results.count)
         for (record, result) in zip(records, results) { note(result, of: record.record) }
     }
@@ -187,7 +187,7 @@ struct RestoreRun {
                 headers: [("Content-Type", "application/x-ndjson"), ("Idempotency-Key", "\(id)-\(requests)")],
                 repeatedBy: ContinuousClock())
         } catch { throw CommandFailure(error, doing: "The backup was not restored as a whole") }
-        // A record alone that is too large is no reason to leave out all others.
+        // One oversized record must not stop all the others.
         if answer.status == 413, count == 1 {
             return [.object(["status": .number(413), "detail": .text("too large")])]
         }

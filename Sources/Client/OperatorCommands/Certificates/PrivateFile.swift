@@ -1,6 +1,7 @@
 import Foundation
 
-/// A file that only its owner may read, written beside its place and put there as a whole: until then an existing one stays as it is.
+/// A file that only its owner may read. It is written beside its destination and renamed atomically, so an existing
+/// file is unchanged until then.
 struct PrivateFile {
     private let path: String
     private let handle: FileHandle
@@ -23,11 +24,11 @@ struct PrivateFile {
             defer { unlink(partial) }
             throw Self.failure("replace", path)
         }
-        // Or the old file could be back after a loss of power.
+        // Otherwise the old file could reappear after a power loss.
         try Self.folder(of: path).synchronize()
     }
 
-    /// Waits until nobody else holds the folder of a file; it is held until the result is closed.
+    /// Waits for an exclusive lock on a file's folder. The lock is held until the result is closed.
     static func lockFolder(of path: String) throws -> FileHandle {
         let folder = try folder(of: path)
         guard flock(folder.fileDescriptor, LOCK_EX) == 0 else { throw failure("lock the folder of", path) }

@@ -2,9 +2,9 @@ import Cryptography
 import JSONDocuments
 import Primitives
 
-/// Which tokens a contact centre gets: a name each, and what the token says.
+/// The tokens that a contact centre gets, each with a name and its claims.
 package struct TokenPlan: Sendable, Equatable {
-    /// One token to be.
+    /// One token to issue.
     package struct Entry: Sendable, Equatable {
         package let name: String
         package let subject: String

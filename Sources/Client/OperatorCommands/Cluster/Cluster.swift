@@ -9,7 +9,7 @@ struct Cluster: AsyncParsableCommand {
         discussion: "One node answers for all; its view of the others may be a moment old.",
         subcommands: [Status.self, ClusterMembers.self], defaultSubcommand: Status.self)
 
-    /// The cluster as the answering node sees it.
+    /// The cluster as the responding node sees it.
     static func read(_ options: ServerOptions) async throws -> JSONValue {
         let client = try options.client()
         let response: APIResponse

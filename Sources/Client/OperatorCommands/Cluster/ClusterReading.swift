@@ -1,6 +1,6 @@
 package import JSONDocuments
 
-/// What the cluster says of itself at one moment: the answers of the API as they came.
+/// The cluster's state at one moment, as unprocessed responses of the API.
 package struct ClusterReading: Sendable, Equatable {
     /// `GET /cluster`.
     package var cluster: JSONValue
@@ -8,7 +8,7 @@ package struct ClusterReading: Sendable, Equatable {
     package var health: JSONValue
     /// `GET /cluster/shards`.
     package var shards: JSONValue
-    /// `GET /cluster/operations`; nil when the registry of the cluster did not answer.
+    /// `GET /cluster/operations`; nil when the registry of the cluster did not respond.
     package var operations: JSONValue?
 
     package init(cluster: JSONValue, health: JSONValue, shards: JSONValue, operations: JSONValue?) {
@@ -18,7 +18,7 @@ package struct ClusterReading: Sendable, Equatable {
         self.operations = operations
     }
 
-    /// Asks a node, one question after the other.
+    /// Sends the queries to a node, one after the other.
     static func take(_ options: ServerOptions) async throws -> ClusterReading {
         let request = ClusterRequest(options: options, failure: "The state of the cluster could not be read")
         return ClusterReading(
@@ -26,7 +26,7 @@ package struct ClusterReading: Sendable, Equatable {
             shards: try await request.send("GET", "/shards"), operations: try await operations(request))
     }
 
-    /// The registry is a group of its own: without a leader it does not answer, though nodes do.
+    /// The registry is a Raft group of its own. Without a leader it does not respond, although nodes do.
     static func operations(_ request: ClusterRequest) async throws -> JSONValue? {
         do { return try await request.send("GET", "/operations") } catch let failure as CommandFailure {
             guard failure.code == .failed || failure.code == .timedOut else { throw failure }

@@ -1,17 +1,17 @@
 import APIClient
 import JSONDocuments
 
-/// One request of a command about the cluster or what it does, with what to say when it fails.
+/// One request of a cluster command, with the message for its failure.
 struct ClusterRequest {
     let options: ServerOptions
-    /// What did not happen then, without a full stop: "Node n4 was not drained".
+    /// The failure message, without a full stop: "Node n4 was not drained".
     let failure: String
-    /// What it is about, below the version of the API.
+    /// The first path segment after the API's version.
     var root = "cluster"
     /// Whether only `tandem-apps` serves it.
     var toApplications = false
 
-    /// - Returns: the answer; null when it has no content.
+    /// - Returns: the response body; null if there is none.
     func send(_ method: String, _ path: String, _ body: JSONValue? = nil) async throws -> JSONValue {
         let applications = toApplications ? try options.localApplicationsClient(timeout: .seconds(10)) : nil
         let client = try applications ?? options.client()

@@ -1,18 +1,18 @@
 import Foundation
 import JSONDocuments
 
-/// What is wrong with a cluster, by its own words. A function of what was read alone.
+/// Finds a cluster's problems. It is a pure function of what the API has reported.
 package enum Diagnosis {
-    /// Clocks may be so far from the median of all, in milliseconds; at 500 a node gives leadership up.
+    /// The most that a clock may differ from the median, in milliseconds. At 500 a node gives up its leaderships.
     static let clockLimit = 250.0
-    /// Of 100 syncs 99 should take no longer, in milliseconds.
+    /// The limit on the 99th percentile of sync times, in milliseconds.
     static let syncLimit = 50.0
-    /// Certificates should be valid for so many days, and must be for the second number.
+    /// Certificates should remain valid for this many days, and must for the second number.
     static let certificateDays = 30.0
     static let urgentCertificateDays = 7.0
-    /// Copies of each shard that survive the loss of a node and go on deciding.
+    /// The number of copies with which a shard survives the loss of a node and stays available.
     static let wantedCopies = 3
-    /// An operation of which nothing moved for so long waits, in seconds.
+    /// An operation that makes no progress for this many seconds counts as stalled.
     static let waitLimit = 600.0
     /// Shards named in one finding.
     private static let shardsNamed = 8
@@ -214,6 +214,6 @@ package enum Diagnosis {
 
     private static func text(_ number: Double) -> String { String(format: "%.0f", number) }
 
-    /// Without its fraction; no number of a server is too large for that.
+    /// Truncates to an integer, and clamps so that no number from a server can overflow.
     static func whole(_ number: Double) -> Int { Int(min(max(number, -1e15), 1e15)) }
 }

@@ -1,14 +1,14 @@
 package import JSONDocuments
 
-/// Something that is not as it should be in a cluster, and what to do about it.
+/// A problem in a cluster, and what to do about it.
 package struct Finding: Sendable, Equatable {
     /// The most urgent first.
     package enum Severity: String, Sendable, CaseIterable {
-        /// Something serves nothing, or soon will not.
+        /// Something is unavailable, or soon will be.
         case critical
-        /// It works, with less to spare than it should have.
+        /// The cluster works, with less margin than it should have.
         case warning
-        /// Somebody wanted it so; good to know.
+        /// An intended state that is worth knowing about.
         case notice
 
         fileprivate var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }

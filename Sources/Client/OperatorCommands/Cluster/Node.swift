@@ -8,7 +8,7 @@ struct NodeCommands: AsyncParsableCommand {
         commandName: "node", abstract: "Empty nodes, use them again, take them out.",
         subcommands: [NodeDrain.self, NodeUndrain.self, NodeRemove.self, NodeReplace.self])
 
-    /// The body that asks for the plan alone.
+    /// The body that requests only the plan.
     static let planOnly = JSONValue.object(["dryRun": .flag(true)])
     static let noMoves = "Nothing would move; the node would take nothing new until it is undrained."
 
@@ -19,7 +19,7 @@ struct NodeCommands: AsyncParsableCommand {
     }
 }
 
-/// Asks before something that cannot be taken back.
+/// Asks for confirmation before an irreversible action.
 struct ConfirmOptions: ParsableArguments {
     @Flag(help: "Do not ask.") var yes = false
 
@@ -119,7 +119,7 @@ struct NodeReplace: AsyncParsableCommand {
         if dryRun || !confirm.yes {
             let plan = try await request.send("POST", path, NodeCommands.planOnly)
             if dryRun { return try PlanText.show(plan, idle: NodeCommands.noMoves, output) }
-            // Beside the question: standard output is for the result alone.
+            // The plan goes to standard error with the prompt, because standard output is only for the result.
             for line in PlanText.lines(plan, idle: NodeCommands.noMoves) { Console.complain(line) }
         }
         try confirm.confirm("What node \(node) holds is given up, and copied anew to others.")

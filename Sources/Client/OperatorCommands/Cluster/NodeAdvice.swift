@@ -1,6 +1,6 @@
 package import JSONDocuments
 
-/// What to do about nodes that are not well.
+/// Advice about unhealthy nodes.
 package enum NodeAdvice {
     /// What an operator should look at next; empty when all is well.
     package static func lines(_ nodes: [JSONValue]) -> [String] {

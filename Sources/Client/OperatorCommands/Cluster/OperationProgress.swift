@@ -1,9 +1,9 @@
 import Foundation
 package import JSONDocuments
 
-/// An operation in words.
+/// Describes an operation as text.
 package enum OperationText {
-    /// One line: how far it is.
+    /// Returns its progress in one line.
     package static func line(_ operation: JSONValue, elapsed: Double? = nil) -> String {
         let moves = Int(operation["moves"]?.number ?? 0)
         let over = ["done", "cancelled", "overtaken"].reduce(0) { $0 + Int(operation[$1]?.number ?? 0) }
@@ -18,7 +18,7 @@ package enum OperationText {
         return text
     }
 
-    /// What became of it, and what to do next.
+    /// Returns its outcome, and what to do next.
     package static func end(_ operation: JSONValue) -> String {
         let id = operation["id"]?.shown ?? "?"
         func count(_ name: String) -> Int { Int(operation[name]?.number ?? 0) }
@@ -37,10 +37,10 @@ package enum OperationText {
     private static func decimal(_ number: Double) -> String { String(format: "%.1f", number) }
 }
 
-/// Looks at an operation until it is over, and shows how far it is.
+/// Polls an operation until it ends, and shows its progress.
 struct OperationProgress {
     private static let pause = Duration.milliseconds(500)
-    /// Without a terminal a line is written so often.
+    /// Without a terminal, one progress line is written for this many polls.
     private static let lineEvery = 10
 
     let options: ServerOptions

@@ -10,11 +10,11 @@ struct Operations: AsyncParsableCommand {
         defaultSubcommand: OperationsList.self)
 }
 
-/// What begins an operation: it is waited for on demand.
+/// The options of commands that start an operation, and can wait for it.
 struct WaitOptions: ParsableArguments {
     @Flag(help: "Wait until it is done, and show its progress.") var wait = false
 
-    /// Says what has begun, and waits for its end if that is wished.
+    /// Prints the operation that has started, and waits for its end if requested.
     func follow(_ operation: JSONValue, _ output: OutputOptions, _ options: ServerOptions) async throws {
         let id = operation["id"]?.shown ?? "?"
         var last = operation
@@ -114,7 +114,7 @@ private func checkOperation(_ id: String) throws {
     }
 }
 
-/// A step of a plan in words.
+/// Describes a step of a plan as text.
 package enum StepText {
     package static func row(_ step: JSONValue) -> [String] {
         func nodes(_ name: String) -> String {

@@ -1,6 +1,6 @@
 package import JSONDocuments
 
-/// The moves that a command would make, in words.
+/// Describes the moves that a command would make.
 package enum PlanText {
     /// A table of the moves and their count, followed by `advice`; only `idle` where there are none.
     package static func lines(_ plan: JSONValue, idle: String, advice: String = "") -> [String] {

@@ -1,8 +1,8 @@
 package import JSONDocuments
 
-/// Who leads the registry of the cluster and its key store, in words.
+/// Describes the leaders of the cluster's registry and key store.
 package enum RegistryText {
-    /// - Parameter cluster: the answer to `GET /cluster`.
+    /// - Parameter cluster: the response to `GET /cluster`.
     package static func line(_ cluster: JSONValue) -> String {
         guard case .text(let leader)? = cluster["registryLeader"] else {
             return "Nobody is known to lead the registry: no shard is moved and no node joins until somebody does."

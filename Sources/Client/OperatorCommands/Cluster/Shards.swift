@@ -10,7 +10,7 @@ struct Shards: AsyncParsableCommand {
             ShardsList.self, ShardsShow.self, ShardsMove.self, ShardsTransfer.self, ShardsRebalance.self,
         ], defaultSubcommand: ShardsList.self)
 
-    /// The shards as all nodes that answer know them.
+    /// Reads the shards, as all responding nodes report them.
     static func read(_ options: ServerOptions, query: String = "") async throws -> JSONValue {
         let doing = "The shards could not be read"
         let client = try options.client()
@@ -27,9 +27,9 @@ struct Shards: AsyncParsableCommand {
     }
 }
 
-/// Shards in words.
+/// Describes shards as text.
 package enum ShardText {
-    /// Replicas beside the leader: name, and what they lack.
+    /// Lists the replicas other than the leader, each with its name and lag.
     package static func followers(_ shard: JSONValue) -> String {
         let replicas = (shard["replicas"]?.list ?? []).filter { $0["node"]?.shown != shard["leader"]?.shown }
         return replicas.map { replica in

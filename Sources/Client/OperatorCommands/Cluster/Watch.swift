@@ -23,7 +23,7 @@ struct Watch: AsyncParsableCommand {
         Console.clear()
         while true {
             do { Console.redraw(try await view()) } catch let failure as CommandFailure {
-                // Nodes that are away for a moment come back; the view goes on.
+                // Nodes may be down only briefly, so keep watching.
                 Console.redraw(failure.text.split(separator: "\n").map { TextTable.printable(String($0)) })
             }
             try await Task.sleep(for: Self.pause)
@@ -34,7 +34,7 @@ struct Watch: AsyncParsableCommand {
         let request = ClusterRequest(options: options, failure: "The state of the cluster could not be read")
         let cluster = try await request.send("GET", "")
         let operations = try await ClusterReading.operations(request)
-        // Without a majority somewhere the nodes are still worth a look.
+        // The nodes are still worth showing if some shard has no majority.
         let queues = ClusterRequest(options: options, failure: "The figures could not be read", root: "statistics")
         let figures = try? await queues.send("GET", "")
         return WatchView.lines(cluster: cluster, operations: operations, figures: figures)

@@ -1,15 +1,15 @@
 package import JSONDocuments
 
-/// The cluster on one screen: its nodes, who leads how much, what is being moved, and how the queues stand.
+/// The cluster on one screen: its nodes, their leaderships, the moves in progress, and the queues' statistics.
 package enum WatchView {
     /// Operations shown.
     static let operationsShown = 8
-    /// Queues shown, those first in which most wait.
+    /// The most queues shown, those with the longest waiting lists first.
     static let queuesShown = 12
 
     /// - Parameters:
-    ///   - operations: nil when the registry of the cluster did not answer.
-    ///   - figures: of the queues in the last 24 hours; nil when they could not be read.
+    ///   - operations: nil when the registry of the cluster did not respond.
+    ///   - figures: the queues' statistics for the last 24 hours; nil when they could not be read.
     package static func lines(cluster: JSONValue, operations: JSONValue?, figures: JSONValue?) -> [String] {
         let nodes = cluster["nodes"]?.list ?? []
         let shards = Diagnosis.whole(cluster["shards"]?.number ?? 0)

@@ -1,11 +1,11 @@
 package import JSONDocuments
 internal import NodeLog
 
-/// The files in which a node keeps what entities have put aside.
+/// A node's archive files.
 package struct ArchiveListing {
     private let files: [(group: UInt32, summary: ArchiveStore.Summary)]
 
-    /// - Parameter group: only that one.
+    /// - Parameter group: lists only this group.
     package init(_ directory: LogDirectory, group: UInt32? = nil) throws(CommandFailure) {
         let store = ArchiveStore(directory.disk)
         var files: [(UInt32, ArchiveStore.Summary)] = []

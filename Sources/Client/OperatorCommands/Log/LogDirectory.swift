@@ -16,8 +16,8 @@ package struct LogDirectory {
 
     package var identity: NodeIdentity { inspector.identity }
 
-    /// - Throws: ``CommandFailure``: `usage` where there is nothing to look at or a node has it open, `failed` where the
-    ///   directory is damaged beyond reading.
+    /// - Throws: ``CommandFailure``: `usage` if there is no data or a node has it open, `failed` if the directory is
+    ///   too damaged to read.
     package init(_ path: String) throws(CommandFailure) {
         let opened: (POSIXDisk, LogInspector)
         do { opened = try Self.open(path) } catch { throw Self.failure(error, path) }
@@ -59,7 +59,7 @@ package struct LogDirectory {
         }
     }
 
-    /// Names what the log or the disk refused.
+    /// Converts an error of the log or the disk.
     package static func failure(_ error: any Error, _ path: String) -> CommandFailure {
         switch error {
         case let failure as CommandFailure: failure

@@ -10,7 +10,7 @@ package struct LogEntries {
     private static let prefix = 8
     private static let framing = 5
 
-    /// A hint how far the group had committed.
+    /// A hint of the group's commit index.
     package let commit: UInt64
     package let entries: [Entry]
 

@@ -7,9 +7,9 @@ import NodeLog
 package struct LogExportFile {
     package struct Summary: Equatable {
         package let records: Int
-        /// Stretches and records that cannot be read.
+        /// The number of unreadable ranges and records.
         package let damaged: Int
-        /// Of the file.
+        /// The size of the file.
         package let bytes: Int
 
         package var json: JSONValue {

@@ -11,13 +11,13 @@ package struct LogListing {
     private static let widths = [14, 9, 6, 8, 12, 8, 9, 9]
     private static let bytesPerLine = 16
 
-    /// - Parameter group: leaves out records of other groups; stretches without a record stay in.
+    /// - Parameter group: leaves out records of other groups; ranges without a record are still listed.
     package init(group: UInt32? = nil, showsPayload: Bool = false) {
         self.group = group
         self.showsPayload = showsPayload
     }
 
-    /// Hands `say` the title, then a line for each record, then a sum.
+    /// Passes the title to `say`, then a line for each record, then a total.
     package func writeTable(_ directory: LogDirectory, say: (String) -> Void) throws(CommandFailure) {
         say("\(TextTable.printable("\(directory.identity)"))")
         say(Self.row(Self.titles))
@@ -42,7 +42,7 @@ package struct LogListing {
         say("\(shown) records" + (damaged == 0 ? "" : ", \(damaged) of them damaged"))
     }
 
-    /// Hands `say` the pieces of one JSON value.
+    /// Passes the pieces of one JSON value to `say`.
     package func writeJSON(_ directory: LogDirectory, say: (String) -> Void) throws(CommandFailure) {
         let identity = directory.identity
         let head = JSONValue.object([
@@ -103,7 +103,7 @@ package struct LogListing {
             .joined(separator: " ")
     }
 
-    /// Entries apart, anything else as one piece.
+    /// Prints entries separately, and any other payload as one piece.
     private static func sayPayload(
         _ payload: [UInt8], _ content: LogInspector.Described.Content, _ say: (String) -> Void
     ) {

@@ -147,7 +147,7 @@ package struct LogVerdict {
         return .object(value)
     }
 
-    /// How the command ends where the log is damaged.
+    /// Returns the command's failure if the log is damaged.
     package func failure(_ path: String) -> CommandFailure? {
         if isWhole { return nil }
         return CommandFailure(

@@ -1,6 +1,6 @@
 import Foundation
 
-/// Where commands write: results to standard output, complaints to standard error; colour on terminals only.
+/// Where commands write: results to standard output, diagnostics to standard error; colour on terminals only.
 enum Console {
     enum Colour: String {
         case bold = "1"
@@ -16,15 +16,15 @@ enum Console {
 
     static func say(_ text: String) {
         do { try FileHandle.standardOutput.write(contentsOf: Data((text + "\n").utf8)) } catch {
-            // Whoever reads has seen enough (`| head`): what is left to say goes nowhere.
+            // The reader has closed the pipe (`| head`), so the remaining output is not needed.
             Foundation.exit(ExitStatus.done.rawValue)
         }
     }
 
-    /// An empty screen.
+    /// Clears the screen.
     static func clear() { steer("\u{1B}[2J") }
 
-    /// Writes lines over what stood there before; what is below them goes.
+    /// Overwrites the screen with these lines, and clears everything below them.
     static func redraw(_ lines: [String]) {
         steer("\u{1B}[H" + lines.map { $0 + "\u{1B}[K\n" }.joined() + "\u{1B}[J")
     }

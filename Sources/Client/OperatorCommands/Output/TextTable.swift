@@ -28,7 +28,7 @@ package struct TextTable {
         }
     }
 
-    /// No text of a server may steer the terminal.
+    /// Sanitizes a text, so that a server cannot send control sequences to the terminal.
     static func printable(_ text: String) -> String {
         String(
             String.UnicodeScalarView(text.unicodeScalars.map { $0.properties.generalCategory == .control ? "?" : $0 }))
