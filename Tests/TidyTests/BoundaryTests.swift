@@ -43,7 +43,7 @@ import Testing
     @Test func `a line assigns one value`() {
         let findings = Self.applications.flatMap(BoundaryRules.tupleAssignments)
         #expect(findings.isEmpty, "\(findings.report)")
-        let file = planted("(self.id, self.name) = (name, id)\nlet (low, high) = bounds()")
+        let file = planted("(id, name) = (name, id)\nlet (low, high) = bounds()\nvar pair: (Int, Int) = (0, 1)")
         #expect(BoundaryRules.tupleAssignments(in: file).map(\.line) == [1])
     }
 }

@@ -24,7 +24,7 @@ final class SampleCRM: Sendable {
 
     init(_ integrations: ConfigurationStore<Integration>) { self.integrations = integrations }
 
-    static func url(_ settings: Settings) -> String { settings.baseURL + TandemClient.basePath + path }
+    static func url(_ settings: Settings) -> String { settings.apiURL + path }
 
     var routes: [Route] {
         [

@@ -237,7 +237,7 @@ struct NotificationRoutes: Sendable {
             let content = try composer.content(
                 draft.values,
                 unsubscribeURL: names.contains(Composer.unsubscribeName)
-                    ? "\(services.settings.baseURL)\(TandemClient.basePath)/unsubscribe/example" : nil)
+                    ? "\(services.settings.apiURL)/unsubscribe/example" : nil)
             let length = Composer.excess(of: content, on: .sms) == nil ? SMSLength(content.text) : nil
             preview.text = content.text
             preview.subject = content.subject

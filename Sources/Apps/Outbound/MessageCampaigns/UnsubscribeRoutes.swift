@@ -14,7 +14,7 @@ struct UnsubscribeLink {
     func url(_ services: Services) -> String {
         let token = services.secrets.seal("\(address) \(campaign ?? "")", for: Self.owner)
 
-        return "\(services.settings.baseURL)\(TandemClient.basePath)/unsubscribe/\(token)"
+        return "\(services.settings.apiURL)/unsubscribe/\(token)"
     }
 
     static func read(_ token: String, _ services: Services) -> UnsubscribeLink? {

@@ -50,7 +50,9 @@ extension ActionCall {
         var headers = ["accept": "application/json", "content-type": FormEncoding.mediaType]
         let client = integration.username ?? ""
         switch integration.clientAuthentication {
-        case .body, .json: (form["client_id"], form["client_secret"]) = (client, secret)
+        case .body, .json:
+            form["client_id"] = client
+            form["client_secret"] = secret
         case .basic: headers["authorization"] = basic(FormEncoding.escape(client), FormEncoding.escape(secret))
         }
         var body = FormEncoding.encode(form)

@@ -75,7 +75,10 @@ package struct FlowState: Sendable {
         self.status = status
         frame.variables = frame.sensitive.masking(frame.variables)
         frame.dialogs = [:]
-        for index in callers.indices { (callers[index].variables, callers[index].dialogs) = ([:], [:]) }
+        for index in callers.indices {
+            callers[index].variables = [:]
+            callers[index].dialogs = [:]
+        }
     }
 }
 

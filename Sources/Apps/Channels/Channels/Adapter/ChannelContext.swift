@@ -28,7 +28,7 @@ package struct ChannelContext: Sendable {
     /// Names the account among those of all kinds.
     package var key: String { "\(kind)/\(id)" }
     package var health: ChannelHealth { ChannelHealth(context: self) }
-    package var webhookURL: String { "\(services.settings.baseURL)\(TandemClient.basePath)/channels/\(key)/webhook" }
+    package var webhookURL: String { "\(services.settings.apiURL)/channels/\(key)/webhook" }
     var cluster: TandemClient { services.cluster.client(forChannel: channel) }
 
     /// Stores a customer's message for routing. Returns false for a duplicate, whose stored files are deleted.

@@ -30,7 +30,7 @@ extension ChannelContext {
         let token = try services.signer.sign(link, for: FileLink.purpose)
         return
             """
-            \(services.settings.baseURL)\(TandemClient.basePath)/channel-files/\(token)/\
+            \(services.settings.apiURL)/channel-files/\(token)/\
             \(FormEncoding.escape(file.name))
             """
     }

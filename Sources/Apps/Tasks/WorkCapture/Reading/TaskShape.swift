@@ -111,7 +111,8 @@ struct TaskShape: Sendable {
 
     /// Adds two priorities without overflow. The cluster checks the range.
     static func sum(_ first: JSONValue?, _ second: JSONValue) -> JSONValue {
-        let (sum, overflow) = (first?.integer ?? 0).addingReportingOverflow(second.integer ?? 0)
+        let base = first?.integer ?? 0
+        let (sum, overflow) = base.addingReportingOverflow(second.integer ?? 0)
         return .integer(overflow ? .max : sum)
     }
 

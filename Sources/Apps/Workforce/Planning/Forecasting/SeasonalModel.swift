@@ -43,7 +43,9 @@ struct SeasonalModel {
             var total = caution
             for day in history.indices {
                 let weight = weight(day)
-                if weight > 0 { (sum, total) = (sum + weight * value(day), total + weight) }
+                guard weight > 0 else { continue }
+                sum += weight * value(day)
+                total += weight
             }
             return total > 0 ? sum / total : 0
         }

@@ -41,7 +41,7 @@ struct SurveyInvitation {
             conversation.customer?["email"], profile?.emails?.first, conversation.customer?["phone"],
             profile?.phones?.first,
         ].compactMap(\.self)
-        var values = [Self.linkName: "\(stores.services.settings.baseURL)\(TandemClient.basePath)/survey/\(token)"]
+        var values = [Self.linkName: "\(stores.services.settings.apiURL)/survey/\(token)"]
         values["name"] = profile?.name ?? conversation.attributes["visitorName"]
         do {
             message = try await stores.messages.prepare(

@@ -50,7 +50,7 @@ enum OwnScheduleRoutes {
                 let token = Signer.randomID()
                 try await AgentSettingsStore(database: call.services.database).setCalendarToken(
                     hash: hash(token), of: user.id)
-                return CalendarLink(url: "\(call.services.settings.baseURL)\(TandemClient.basePath)/calendars/\(token)")
+                return CalendarLink(url: "\(call.services.settings.apiURL)/calendars/\(token)")
             },
             Route(.delete, "\(path)/calendar-link", "Stop your calendar link", access: own) { call, user in
                 try await AgentSettingsStore(database: call.services.database).removeCalendarToken(of: user.id)

@@ -33,13 +33,10 @@ struct WorkHistory: Sendable {
                 ($0, false)
             }
         }
+        let candidates = [(schedule, isPublished)] + sources
         var weeks: [ShiftStore.Source] = []
         for start in stride(from: dates.lowerBound, to: dates.upperBound, by: 7) {
-            guard
-                let (source, isPublished) = ([(schedule, isPublished)] + sources).first(where: {
-                    $0.0.dates.contains(start)
-                })
-            else { continue }
+            guard let (source, isPublished) = candidates.first(where: { $0.0.dates.contains(start) }) else { continue }
             knownWeeks.insert(start)
             weeks.append(ShiftStore.Source(schedule: source.id, isPublished: isPublished, dates: start..<start + 7))
         }
