@@ -56,7 +56,7 @@ package struct BotRunner: Sendable {
         result.sensitiveFields = bot.slots.filter(\.sensitive).map(\.name)
         result.bot = turn.reply
         result.detail = failure
-        result.bot?.dialog = String(decoding: try TandemJSON.encode(turn.dialog), as: UTF8.self)
+        result.bot?.dialog = try turn.dialog.jsonText()
         return result
     }
 

@@ -2,7 +2,6 @@ import AppCore
 import Hummingbird
 import JSONDocuments
 import Synchronization
-import TandemSDK
 
 /// The demo shop's CRM, served only with `web.demo`. Its records are public; cases and leads end with the process.
 final class SampleCRM: Sendable {

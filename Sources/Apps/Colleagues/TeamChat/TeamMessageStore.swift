@@ -14,8 +14,8 @@ struct TeamMessageStore {
     func messages(in chat: Chat, containing text: String, before: Int, limit: Int) async throws -> ItemList<TeamMessage>
     {
         let condition: SQL = "chat = \(chat.id) AND number < \(before) AND text ILIKE \(SQL.containing(text))"
-        return try await rows(where: condition, limit: limit + 1, in: services.database).decodePage(
-            limit: limit, cursor: "number", key: "number", services)
+        let found = try await rows(where: condition, limit: limit + 1, in: services.database)
+        return try ItemList(rows: found, limit: limit, key: "number", services)
     }
 
     /// Returns the new message, or the sender's earlier one with this `clientID`.

@@ -79,13 +79,13 @@ package struct AlertInbox: Sendable {
     func page(
         for user: Principal, includesClosed: Bool, before cursor: Int, limit: Int
     ) async throws -> ItemList<InboxAlert> {
-        try await services.database.query(
+        let rows = try await services.database.query(
             """
             SELECT * FROM alerts WHERE \(sql: Self.isVisible(to: user))
                 AND \(sql: includesClosed ? "true" : Self.isOpen) AND id < \(cursor)
             ORDER BY id DESC LIMIT \(limit + 1)
-            """
-        ).decodePage(limit: limit, cursor: "id", services)
+            """)
+        return try ItemList(rows: rows, limit: limit, services)
     }
 
     /// Acknowledges those of the alerts that are open and visible to the user, and returns their number.

@@ -1,6 +1,5 @@
 import AppCore
 import Database
-import TandemSDK
 
 /// Stores the ``ScriptState`` of each conversation.
 struct ScriptStates: PersonalData {
@@ -18,7 +17,7 @@ struct ScriptStates: PersonalData {
             try await ErasedConversations.refuse(conversation, in: transaction)
             var state = try await read(conversation, in: transaction)
             try change(&state)
-            let json = String(decoding: try TandemJSON.encode(state), as: UTF8.self)
+            let json = try state.jsonText()
             try await transaction.query(
                 """
                 INSERT INTO script_states VALUES (\(conversation), \(json)) ON CONFLICT (conversation)

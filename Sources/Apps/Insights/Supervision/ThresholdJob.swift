@@ -55,7 +55,7 @@ struct ThresholdJob: Sendable {
         try await services.database.transaction { transaction in
             try await AlertInbox(services).reconcile(alerts, under: Self.keyPrefix, in: transaction)
             guard switches != before else { return }
-            let json = String(decoding: try TandemJSON.encode(switches), as: UTF8.self)
+            let json = try switches.jsonText()
             try await transaction.query("DELETE FROM threshold_switches")
             try await transaction.query("INSERT INTO threshold_switches SELECT * FROM jsonb_each(\(json))")
         }

@@ -34,7 +34,7 @@ struct Outbox: Sendable {
 
     func add(_ parcel: Parcel, campaign: String?, in transaction: Transaction) async throws {
         let sealed = services.secrets.seal(
-            String(decoding: try TandemJSON.encode(parcel), as: UTF8.self), for: Self.owner)
+            try parcel.jsonText(), for: Self.owner)
         try await transaction.query(
             "INSERT INTO notification_outbox VALUES (\(parcel.notice.id), \(campaign), \(sealed))")
         try await services.jobs.schedule(DeliveryJob.name, key: parcel.notice.id, at: services.now, in: transaction)

@@ -2,7 +2,6 @@ import AppCore
 import Campaigns
 
 import Hummingbird
-import TandemSDK
 
 /// The content of an unsubscribe link, which works for as long as `keys.secret` stays, whatever happens to the contact.
 struct UnsubscribeLink {

@@ -142,7 +142,7 @@ struct SessionStore: Sendable {
     }
 
     private func save(_ session: CoBrowseSession, in transaction: Transaction) async throws {
-        let state = String(decoding: try TandemJSON.encode(session), as: UTF8.self)
+        let state = try session.jsonText()
         // A used key stays reserved while the session is open, so that the browser can repeat its request.
         let key = session.state == .ended ? nil : session.key
         try await transaction.query(

@@ -93,7 +93,7 @@ struct AuthoringRoutes: Sendable {
             messages: turn.reply.messages, choices: turn.reply.choices, outcome: turn.reply.outcome.rawValue,
             sensitive: turn.reply.expectsSensitiveMessage, guess: turn.guess.map { .init($0, of: bot) },
             task: turn.task.map { .init($0, of: bot) }, failure: failure,
-            state: secrets.seal(String(decoding: try TandemJSON.encode(turn.dialog), as: UTF8.self), for: owner))
+            state: secrets.seal(try turn.dialog.jsonText(), for: owner))
     }
 
     @Sendable private func analysis(_ call: Call, _ user: Principal) async throws -> IntentEvaluation {

@@ -2,7 +2,6 @@ import AppCore
 import Database
 import FlowEngine
 import Foundation
-import TandemSDK
 import TextAnalysis
 
 /// Records one session for each bot step that a run enters.
@@ -72,7 +71,7 @@ package struct SessionStore: Sendable {
 
     func record(_ turn: DialogTurn, of request: BotRequest, _ caller: BotCaller) async throws {
         let tasks = (turn.dialog.past + turn.dialog.open).map { BotSession.BotTask($0, of: turn.bot) }
-        let json = String(decoding: try TandemJSON.encode(tasks), as: UTF8.self)
+        let json = try tasks.jsonText()
         let unmatched = turn.result == .unmatched ? Words.cleaned(turn.masked, limit: Self.sentenceLimit) : nil
         let isWaiting = turn.reply.outcome == .question && turn.dialog.question != .anythingElse
         // The update waits for an erasure in progress, and then finds no row.

@@ -37,7 +37,7 @@ struct RunHistory: Sendable {
             \(sql: FlowRun.select) WHERE \(sql: conditions.joined(" AND ")) AND number < \(cursor)
             ORDER BY number DESC LIMIT \(limit + 1)
             """)
-        return try rows.decodePage(limit: limit, cursor: "number", services)
+        return try ItemList(rows: rows, limit: limit, key: "number", services)
     }
 
     /// - Throws: a 404 problem if there is no such run, or the user may not see it.

@@ -142,12 +142,12 @@ struct RunStore: Sendable {
     }
 
     private func seal(_ progress: RunProgress, _ id: String) throws -> String {
-        services.secrets.seal(String(decoding: try TandemJSON.encode(progress), as: UTF8.self), for: "flow-runs/\(id)")
+        services.secrets.seal(try progress.jsonText(), for: "flow-runs/\(id)")
     }
 
     private func write(_ path: RunPath, of run: String, in transaction: Transaction) async throws {
         guard !path.changed.isEmpty else { return }
-        let visits = String(decoding: try TandemJSON.encode(path.changed), as: UTF8.self)
+        let visits = try path.changed.jsonText()
         try await transaction.query(
             """
             INSERT INTO flow_run_steps

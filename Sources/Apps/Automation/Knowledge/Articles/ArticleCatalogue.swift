@@ -51,7 +51,7 @@ struct ArticleCatalogue {
                 AND concat_ws(' ', id COLLATE "default", title, phrasings, text) ILIKE ALL(\(words)::text[])
             ORDER BY id LIMIT \(limit + 1)
             """)
-        return try rows.decodePage(limit: limit, cursor: "id", services)
+        return try ItemList(rows: rows, limit: limit, services)
     }
 
     /// Returns the newest first.

@@ -1,7 +1,6 @@
 import AppCore
 import Database
 import JSONDocuments
-import TandemSDK
 
 /// Changes the articles of one knowledge base within a transaction.
 struct ArticleStore {
@@ -115,7 +114,7 @@ struct ArticleStore {
 
     private func write(_ changes: [Change], by user: Principal) async throws {
         guard !changes.isEmpty else { return }
-        let json = String(decoding: try TandemJSON.encode(changes), as: UTF8.self)
+        let json = try changes.jsonText()
         try await transaction.query(
             """
             WITH given AS (

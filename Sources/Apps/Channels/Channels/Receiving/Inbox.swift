@@ -117,6 +117,6 @@ struct Inbox {
     }
 
     private func sealed(_ message: IncomingMessage) throws -> String {
-        services.secrets.seal(String(decoding: try TandemJSON.encode(message), as: UTF8.self), for: Self.owner)
+        services.secrets.seal(try message.jsonText(), for: Self.owner)
     }
 }

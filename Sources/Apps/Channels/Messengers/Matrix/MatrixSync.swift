@@ -95,6 +95,6 @@ struct MatrixSync {
     }
 
     private func save(_ cursor: Cursor) async throws {
-        try await api.context.setState(stateName, to: String(decoding: TandemJSON.encode(cursor), as: UTF8.self))
+        try await api.context.setState(stateName, to: cursor.jsonText())
     }
 }

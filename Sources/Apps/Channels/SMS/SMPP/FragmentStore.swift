@@ -35,7 +35,7 @@ struct FragmentStore: Sendable {
         guard partial.fragments.count < fragment.total else {
             return try await deliver(partial, context, in: transaction)
         }
-        let content = services.secrets.seal(String(decoding: try TandemJSON.encode(partial), as: UTF8.self), for: key)
+        let content = services.secrets.seal(try partial.jsonText(), for: key)
         let due = services.now + Self.timeLimit
         try await transaction.query("INSERT INTO smpp_fragments VALUES (\(key), \(context.id), \(content), \(due))")
         try await services.jobs.schedule(Self.job, key: key, at: due, in: transaction)

@@ -97,13 +97,13 @@ struct PersonalRecordings: Sendable {
     func page(
         of user: String, kind: RecordingPart.Kind?, before: Int, limit: Int
     ) async throws -> ItemList<PersonalRecording> {
-        try await services.database.query(
+        let rows = try await services.database.query(
             """
             SELECT \(sql: Self.columns) FROM personal_recordings own
             WHERE user_id = \(user) AND own.number < \(before) AND kind = coalesce(\(kind?.rawValue), kind)
             ORDER BY own.number DESC LIMIT \(limit + 1)
-            """
-        ).decodePage(limit: limit, cursor: "position", services)
+            """)
+        return try ItemList(rows: rows, limit: limit, key: "position", services)
     }
 
     func unheardCount(of user: String) async throws -> Int {

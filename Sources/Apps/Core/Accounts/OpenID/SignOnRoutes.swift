@@ -91,7 +91,7 @@ struct SignOnRoutes: Sendable {
             nonce: Signer.randomID(), verifier: Base64URL.encode(Secrets.random(32)),
             returnTo: Self.localPath(query["returnTo"]), expires: services.now + TimeInterval(Self.attemptSeconds))
         let state = services.secrets.seal(
-            String(decoding: try TandemJSON.encode(attempt), as: UTF8.self), for: "sso/\(call["id"])/\(browser)")
+            try attempt.jsonText(), for: "sso/\(call["id"])/\(browser)")
         let parameters = FormEncoding.encode([
             "response_type": "code", "client_id": provider.clientId, "redirect_uri": url(call["id"], "callback"),
             "scope": provider.scope, "state": state, "nonce": attempt.nonce,

@@ -97,13 +97,13 @@ struct SCIMStore: Sendable {
     }
 
     func groups(after cursor: String, limit: Int) async throws -> ItemList<ProvisionedGroup> {
-        try await services.database.query(
+        let rows = try await services.database.query(
             """
             SELECT id, group_name AS name, external_id,
                 (SELECT count(*) FROM scim_members WHERE group_id = id) AS members
             FROM scim_resources WHERE user_id IS NULL AND id > \(cursor) ORDER BY id LIMIT \(limit + 1)
-            """
-        ).decodePage(limit: limit, cursor: "id", services)
+            """)
+        return try ItemList(rows: rows, limit: limit, services)
     }
 
     /// Narrows a search by the indexed attributes, which are those that directories look up.

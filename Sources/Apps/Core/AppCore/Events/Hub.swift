@@ -115,7 +115,7 @@ package final class Hub: Sendable {
                 let envelope = Envelope(
                     instance: instance, signals: Array(signals[start...].prefix(Self.signalsPerNotification)))
                 // During an outage the other instances lose their connections too, and reset when they are back.
-                try? await listener.publish(String(decoding: TandemJSON.encode(envelope), as: UTF8.self))
+                try? await listener.publish(envelope.jsonText())
             }
             try? await Task.sleep(for: Self.sendInterval)
         }

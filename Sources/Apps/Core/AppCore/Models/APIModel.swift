@@ -97,11 +97,6 @@ package struct ItemList<Item: APIModel>: APIModel {
         nextCursor = nil
     }
 
-    init(_ items: [Item], nextCursor: String?) {
-        self.items = items
-        self.nextCursor = nextCursor
-    }
-
     /// Makes a page from up to `limit + 1` items; the extra one shows that more follow.
     package init(_ items: [Item], limit: Int, cursor: (Item) -> String) {
         self.items = Array(items.prefix(limit))

@@ -1,18 +1,16 @@
 import Database
 
 extension ItemList {
-    /// Makes a page from up to `limit + 1` rows, with the column `key` as its cursor.
+    /// Makes a page from up to `limit + 1` rows; the extra one shows that more follow.
     ///
     /// A row that cannot be read is logged and left out. The cursor comes from the rows, so later pages stay reachable.
+    /// - Parameter key: the column that is the cursor, and names a row in the log.
     package init(
         rows: [Row], limit: Int, key: String = "id", _ services: Services,
         decode: (Row) throws -> Item = { try $0.decode() }
     ) throws {
-        let page = rows.prefix(limit)
-        items = try page.compactMap { row in
-            let id = try row.get(key, as: String.self)
-            return services.decodeOrReport("\(Item.self) \(id)") { try decode(row) }
-        }
+        let page = Array(rows.prefix(limit))
+        items = try page.decodeReadable(key: key, services, with: decode)
         nextCursor = rows.count > limit ? try page.last?.get(key) : nil
     }
 

@@ -29,6 +29,8 @@ extension [Row] {
     }
 
     /// Decodes the rows of a list or a batch. A row that cannot be read is left out, and logged with its `key` column.
+    ///
+    /// The result's count does not show whether more rows follow. For a page, use `ItemList(rows:limit:)`.
     package func decodeReadable<Model: Decodable>(
         _ type: Model.Type = Model.self, key: String = "id", _ services: Services
     ) throws -> [Model] {
@@ -43,17 +45,6 @@ extension [Row] {
             let id = try row.get(key, as: String.self)
             return services.decodeOrReport("\(Model.self) \(id)") { try decode(row) }
         }
-    }
-
-    /// Decodes a page from up to `limit + 1` rows. The next cursor comes from the rows' `cursor` column, so that an
-    /// unreadable row does not end the list early.
-    package func decodePage<Item: APIModel>(
-        limit: Int, cursor: String, key: String = "id", _ services: Services
-    ) throws -> ItemList<Item> {
-        let page = Array(prefix(limit))
-        return try ItemList(
-            page.decodeReadable(Item.self, key: key, services), nextCursor: count > limit ? page.last?.get(cursor) : nil
-        )
     }
 }
 

@@ -1,6 +1,5 @@
 import AppCore
 import Database
-import TandemSDK
 
 /// Stores each event under its person: the primary record of its customer, or its conversation while that is anonymous.
 package enum JourneyEventStore {
@@ -102,8 +101,4 @@ package enum JourneyEventStore {
                     WHERE customer = ANY(\(customers)))))
             """)
     }
-}
-
-extension Encodable {
-    func jsonText() throws -> String { String(decoding: try TandemJSON.encode(self), as: UTF8.self) }
 }

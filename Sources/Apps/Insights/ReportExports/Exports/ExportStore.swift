@@ -96,7 +96,7 @@ struct ExportStore: Sendable {
         let rows = try await transaction.query(
             """
             INSERT INTO report_exports (id, owner, rights, request, schedule, created_at)
-            VALUES (\(id), \(user.id), \(String(decoding: try TandemJSON.encode(rights), as: UTF8.self)),
+            VALUES (\(id), \(user.id), \(try rights.jsonText()),
                 \(document.encodedText), \(schedule), \(now))
             RETURNING *
             """)

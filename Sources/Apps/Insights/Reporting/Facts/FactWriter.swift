@@ -104,7 +104,7 @@ struct FactWriter {
             """
             INSERT INTO report_backlog (began, \(raw: (dimensions + measures).joined(separator: ", ")))
             SELECT quarter, \(raw: values.joined(separator: ", "))
-            FROM json_to_recordset(\(String(decoding: try TandemJSON.encode(changes), as: UTF8.self)))
+            FROM json_to_recordset(\(try changes.jsonText()))
                     AS change (began timestamptz, keys text[], amounts numeric[]),
                 LATERAL (VALUES (began, 1), ('infinity', -1)) AS entry (quarter, sign)
             GROUP BY quarter, keys
@@ -116,7 +116,7 @@ struct FactWriter {
         guard let sample = changes.rows.first else { return }
         let table = Row.source.table
         let assignments = Mirror(reflecting: sample).children.compactMap(\.label).map { "\($0) = excluded.\($0)" }
-        let json = String(decoding: try TandemJSON.encode(changes.rows), as: UTF8.self)
+        let json = try changes.rows.jsonText()
         try await transaction.query(
             """
             INSERT INTO \(raw: table) SELECT * FROM json_populate_recordset(NULL::\(raw: table), \(json))

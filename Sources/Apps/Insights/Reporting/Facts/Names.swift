@@ -51,7 +51,7 @@ struct Names {
     }
 
     static func store(entries: [Entry], as kind: String, in database: some SQLExecutor) async throws {
-        let json = String(decoding: try TandemJSON.encode(entries), as: UTF8.self)
+        let json = try entries.jsonText()
         try await database.query(
             """
             INSERT INTO report_names SELECT \(kind), id, name,

@@ -1,7 +1,6 @@
 import AppCore
 import Database
 import Foundation
-import TandemSDK
 
 /// Applies the rules after an attempt or a wrap-up code, and schedules the contact's next attempt.
 struct FollowUp {
@@ -65,7 +64,7 @@ struct FollowUp {
         try await transaction.query(
             """
             UPDATE campaign_contacts
-                SET history = \(String(decoding: TandemJSON.encode(candidate.history), as: UTF8.self)),
+                SET history = \(candidate.history.jsonText()),
                 state = \(retries ? "waiting" : "done"), reason = \(reason.rawValue), detail = \(detail),
                 due_at = \(retries ? stores.services.now + (pause ?? 0) : nil)
             WHERE campaign = \(plan.id) AND contact = \(candidate.contact)

@@ -114,7 +114,7 @@ struct PhoneRelay: Sendable {
     }
 
     private func seal(_ value: some Encodable, _ id: String) throws -> String {
-        services.secrets.seal(String(decoding: try TandemJSON.encode(value), as: UTF8.self), for: "phone/\(id)")
+        services.secrets.seal(try value.jsonText(), for: "phone/\(id)")
     }
 
     private func open<Value: Decodable>(_ sealed: String, _ id: String) throws -> Value {

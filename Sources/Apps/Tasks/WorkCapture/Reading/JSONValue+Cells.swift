@@ -1,7 +1,6 @@
 import Expressions
 import Foundation
 import JSONDocuments
-import TandemSDK
 
 extension JSONValue {
     var isBlank: Bool { self == .null || text?.allSatisfy(\.isWhitespace) == true }
@@ -31,10 +30,6 @@ extension JSONValue {
             return CapturedTask.Value(field: cell.name, value: parts.joined(separator: ", "))
         }
     }
-}
-
-extension Encodable {
-    func storedJSON() throws -> String { String(decoding: try TandemJSON.encode(self), as: UTF8.self) }
 }
 
 extension String {

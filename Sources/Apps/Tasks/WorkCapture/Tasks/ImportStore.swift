@@ -39,7 +39,7 @@ struct ImportStore: Sendable {
                 """
                 INSERT INTO capture_imports (batch, point, division, name, author, columns, delimiter, received_at)
                 VALUES (\(batch), \(id), \(point.division), \(name), \(user.name),
-                    \(file.columns.storedJSON()), \(file.delimiter), \(services.now))
+                    \(file.columns.jsonText()), \(file.delimiter), \(services.now))
                 ON CONFLICT DO NOTHING
                 """)
         }

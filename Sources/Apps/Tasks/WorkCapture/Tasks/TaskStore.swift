@@ -36,7 +36,7 @@ struct TaskStore: Sendable {
             }
         }
         let customerFields = Set(targets.flatMap { $0.1 }).filter { $0.hasPrefix("customer.") }.sorted()
-        let notation = try file.notation.storedJSON()
+        let notation = try file.notation.jsonText()
         let now = services.now
         for start in stride(from: 0, to: file.rows.count, by: Self.rowsPerStatement) {
             let rows = file.rows[start...].prefix(Self.rowsPerStatement)

@@ -3,7 +3,6 @@ import DataActions
 import Database
 import Foundation
 import JSONDocuments
-import TandemSDK
 
 /// Turns pending tasks into items. A job takes one slice of its batch at a time, so a large file delays no other batch.
 struct TaskWorker: Sendable {
@@ -149,7 +148,7 @@ struct TaskWorker: Sendable {
             let saved = try await services.database.query(
                 """
                 UPDATE captured_tasks SET fields = \(progress.fields.encodedText),
-                    steps = \(progress.steps.storedJSON())
+                    steps = \(progress.steps.jsonText())
                 WHERE id = \(id) AND state = 'pending' RETURNING id
                 """)
             guard !saved.isEmpty else { return }
@@ -196,7 +195,7 @@ struct TaskWorker: Sendable {
                 UPDATE captured_tasks task SET \(sql: cleared), conversation = \(item),
                     is_degraded = \(progress.isDegraded),
                     state = CASE WHEN is_acknowledged AND \(state == .failed) THEN 'held' ELSE \(state.rawValue) END,
-                    errors = \(progress.verdict.errors.storedJSON()), ignored = \(ignored.storedJSON())
+                    errors = \(progress.verdict.errors.jsonText()), ignored = \(ignored.jsonText())
                 WHERE id = \(id) AND (state = 'pending' OR \(state == .created))
                 RETURNING state, point, division, EXISTS (SELECT FROM captured_tasks held
                     WHERE \(sql: Self.isResent)) AS is_resent
@@ -219,7 +218,7 @@ struct TaskWorker: Sendable {
     }
 
     private func discardHeld(replacedBy id: Int, _ alert: HeldTaskAlert, in transaction: Transaction) async throws {
-        let reason = try [CapturedTask.Mistake(detail: "A later task with this tag has replaced it.")].storedJSON()
+        let reason = try [CapturedTask.Mistake(detail: "A later task with this tag has replaced it.")].jsonText()
         try await alert.lock(in: transaction)
         try await transaction.query(
             """

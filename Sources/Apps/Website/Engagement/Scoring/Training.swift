@@ -3,7 +3,6 @@ import Database
 import Foundation
 import JSONDocuments
 import NIOPosix
-import TandemSDK
 
 /// The stored result of a training.
 struct TrainedModel: Codable, Sendable {
@@ -84,7 +83,7 @@ struct Training: Sendable {
             try await transaction.query(
                 """
                 INSERT INTO outcome_models
-                VALUES (\(id), \(String(decoding: try TandemJSON.encode(trained), as: UTF8.self)))
+                VALUES (\(id), \(try trained.jsonText()))
                 ON CONFLICT (outcome) DO UPDATE SET model = excluded.model
                 WHERE (outcome_models.model->'report'->>'trainedAt')::timestamptz <= \(began + 0.001)
                 """)

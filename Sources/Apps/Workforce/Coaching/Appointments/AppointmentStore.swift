@@ -90,7 +90,7 @@ struct AppointmentStore {
         let columns: SQL = "(agent, facilitator, facilitator_name, division, day, plan, files, conversations)"
         let values: SQL = """
             (\(plan.agent), \(facilitator.id), \(facilitator.name), \(division), \(plan.date),
-            \(try document.encodedText()), \(plan.files), \(plan.conversations))
+            \(try document.jsonText()), \(plan.files), \(plan.conversations))
             """
         let statement: SQL =
             id == nil

@@ -1,6 +1,5 @@
 import AppCore
 import Database
-import TandemSDK
 
 /// The table `quality_transcripts`, and the search over it.
 struct TranscriptStore {
@@ -37,7 +36,7 @@ struct TranscriptStore {
     }
 
     func save(_ transcript: Transcript, _ entry: SearchEntry, of interaction: Int) async throws {
-        let text = String(decoding: try TandemJSON.encode(transcript), as: UTF8.self)
+        let text = try transcript.jsonText()
         try await database.query(
             """
             INSERT INTO quality_transcripts

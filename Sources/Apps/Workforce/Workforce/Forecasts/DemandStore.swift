@@ -38,7 +38,7 @@ struct DemandStore {
     }
 
     func replace(_ days: [DemandDay], of group: String) async throws {
-        let series = try days.map { try [$0.offered, $0.handled, $0.handleSeconds].encodedText() }
+        let series = try days.map { try [$0.offered, $0.handled, $0.handleSeconds].jsonText() }
         try await database.query(
             """
             INSERT INTO imported_demand

@@ -3,7 +3,6 @@ import Database
 import Foundation
 import JSONDocuments
 import Planning
-import TandemSDK
 
 /// One planning group's forecast, with a value for each real quarter-hour from the start.
 struct ForecastSeries: APIModel {
@@ -157,8 +156,4 @@ extension PlanningUnit {
             return workload
         }
     }
-}
-
-extension Encodable {
-    package func encodedText() throws -> String { String(decoding: try TandemJSON.encode(self), as: UTF8.self) }
 }

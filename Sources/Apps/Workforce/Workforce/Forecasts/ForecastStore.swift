@@ -19,7 +19,7 @@ struct ForecastStore {
                 """)[0].get("id")
             for one in series {
                 try await transaction.query(
-                    "INSERT INTO forecast_groups VALUES (\(id), \(one.group), \(one.encodedText()))")
+                    "INSERT INTO forecast_groups VALUES (\(id), \(one.group), \(one.jsonText()))")
             }
             return try await Self(database: transaction).read(id, for: user)
         }
@@ -61,7 +61,7 @@ struct ForecastStore {
     func setChanges(_ changes: [ForecastChange], of id: Int?, revision: Int) async throws -> Bool {
         try await !database.query(
             """
-            UPDATE forecasts SET changes = \(changes.encodedText()), revision = revision + 1
+            UPDATE forecasts SET changes = \(changes.jsonText()), revision = revision + 1
             WHERE id = \(id) AND revision = \(revision) RETURNING 1
             """
         ).isEmpty

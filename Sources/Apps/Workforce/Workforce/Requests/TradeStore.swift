@@ -43,7 +43,7 @@ struct TradeStore {
         let id: Int = try await database.query(
             """
             INSERT INTO shift_trades (agent, unit, division, state, offered, note, starts_at, began, updated)
-            VALUES (\(agent), \(unit?.members[agent]?.unit), \(unit?.division), 'offered', \(shift.encodedText()),
+            VALUES (\(agent), \(unit?.members[agent]?.unit), \(unit?.division), 'offered', \(shift.jsonText()),
                 \(note), \(shift.start), \(now), \(now)) RETURNING id
             """)[0].get("id")
         return try await rows("id = \(id)")[0].decode()
@@ -53,7 +53,7 @@ struct TradeStore {
         try await database.query(
             """
             UPDATE shift_trades SET state = \(state), partner = \(trade.partner),
-                returned = \(trade.returned?.encodedText()), reasons = \(reasons.encodedText()),
+                returned = \(trade.returned?.jsonText()), reasons = \(reasons.jsonText()),
                 decided_by = \(decidedBy),
                 starts_at = \(min(trade.offered.start, trade.returned?.start ?? .distantFuture))
             WHERE id = \(trade.id)

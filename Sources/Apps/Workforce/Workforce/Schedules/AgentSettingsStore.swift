@@ -36,7 +36,7 @@ struct AgentSettingsStore {
     func setPreferences(_ preferences: ShiftPreferences, of agent: String) async throws {
         try await database.query(
             """
-            INSERT INTO agent_settings VALUES (\(agent), \(preferences.encodedText()))
+            INSERT INTO agent_settings VALUES (\(agent), \(preferences.jsonText()))
             ON CONFLICT (agent) DO UPDATE SET preferences = excluded.preferences
             """
         )

@@ -4,7 +4,6 @@ import Foundation
 import Hummingbird
 import JSONDocuments
 import Planning
-import TandemSDK
 
 /// The caller's own published schedule.
 enum OwnScheduleRoutes {

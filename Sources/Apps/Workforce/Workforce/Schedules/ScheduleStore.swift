@@ -69,7 +69,7 @@ struct ScheduleStore {
             """
             INSERT INTO schedules (unit, division, first_day, weeks, description, forecast, backlog)
             VALUES (\(unit.id), \(unit.division), \(start), \(weeks), \(settings.description), \(settings.forecast),
-                \(settings.backlog.encodedText())) RETURNING id
+                \(settings.backlog.jsonText())) RETURNING id
             """)[0].get("id")
     }
 
@@ -78,7 +78,7 @@ struct ScheduleStore {
         let hasSameNeed = settings.forecast == schedule.forecast && settings.backlog == schedule.backlog
         try await database.query(
             """
-            UPDATE schedules SET description = \(settings.description), backlog = \(settings.backlog.encodedText()),
+            UPDATE schedules SET description = \(settings.description), backlog = \(settings.backlog.jsonText()),
                 forecast = \(settings.forecast), checked_revision = \(hasSameNeed ? schedule.checkedRevision : nil)
             WHERE id = \(schedule.id)
             """)
@@ -127,7 +127,7 @@ struct ScheduleStore {
     func startRun(_ run: String, _ request: SolveRequest, of id: Int) async throws {
         try await database.query(
             """
-            UPDATE schedules SET run = \(run), request = \(request.encodedText()), percent = 0, step = 'Waiting',
+            UPDATE schedules SET run = \(run), request = \(request.jsonText()), percent = 0, step = 'Waiting',
                 error = NULL WHERE id = \(id)
             """
         )
@@ -153,7 +153,7 @@ struct ScheduleStore {
 
     func setResult(_ result: SolveResult, of id: Int) async throws {
         try await database.query(
-            "UPDATE schedules SET revision = revision + 1, result = \(result.encodedText()) WHERE id = \(id)")
+            "UPDATE schedules SET revision = revision + 1, result = \(result.jsonText()) WHERE id = \(id)")
     }
 
     func deleteGroups(of id: Int) async throws {
@@ -161,9 +161,9 @@ struct ScheduleStore {
     }
 
     func addGroup(_ group: String, corrections: [Double], replay: ReplayCounts?, to id: Int) async throws {
-        let rounded = try corrections.map { $0.rounded(places: 2) }.encodedText()
+        let rounded = try corrections.map { $0.rounded(places: 2) }.jsonText()
         try await database.query(
-            "INSERT INTO schedule_groups VALUES (\(id), \(group), \(rounded), \(replay?.encodedText()))")
+            "INSERT INTO schedule_groups VALUES (\(id), \(group), \(rounded), \(replay?.jsonText()))")
     }
 
     func finishRun(of id: Int, isChecked: Bool) async throws {
