@@ -79,6 +79,9 @@ package struct FlowLibrary: Sendable {
         let flow = try await cache.value(for: key, now: services.now) {
             let found = try await services.database.query("SELECT document FROM flow_versions WHERE cache_key = \(key)")
             guard let document = try found.first?.document("document") else { throw StoredFlow.missing(id) }
+            guard FlowKind(declaredIn: document) != nil else {
+                throw UnreadableData(reason: "The flow \(id) has a kind that this release does not know.")
+            }
             return Flow(document)
         }
         return (try row.get("version"), flow)

@@ -48,7 +48,9 @@ struct SimulationRoute: Sendable {
         let now = script.now ?? services.now
         let division = program.flow.division
         let timeout: FlowInput? = body["timeout"]?.flag == true ? .timeout : nil
-        var run = FlowRehearsal(program, script: script, now: now, snapshot: snapshot)
+        var run =
+            try snapshot.map { try FlowRehearsal(program, script: script, now: now, snapshot: $0) }
+            ?? FlowRehearsal(program, script: script, now: now)
         var lookups = 0
         try await run.advance(with: body["message"]?.text.map(FlowInput.message) ?? timeout) { request in
             guard case .lookup(let lookup) = request else { return request.assumedResult }

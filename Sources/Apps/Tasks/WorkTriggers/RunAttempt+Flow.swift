@@ -10,7 +10,7 @@ import TandemSDK
 /// key.
 extension RunAttempt {
     private struct Progress {
-        var state = FlowState(json: [:])
+        var state = FlowState()
         /// The value of `now` throughout the run, in seconds since 1970.
         let time: Int64
         /// The entered steps, as ``TriggerRun/Step``. Their number tells the requests apart.
@@ -69,8 +69,10 @@ extension RunAttempt {
             throw RunFailure("The flow's state cannot be decrypted, because keys.secret has changed.")
         }
         let json = try JSONParser.parse(Array(text.utf8), valueLimit: text.utf8.count)
-        let progress = Progress(
-            state: FlowState(json: json), time: json["time"]?.integer ?? 0, path: json["path"]?.list ?? [])
+        guard let state = try? FlowState(json: json) else {
+            throw RunFailure("The flow's state has a status that this release does not know.")
+        }
+        let progress = Progress(state: state, time: json["time"]?.integer ?? 0, path: json["path"]?.list ?? [])
         return (try await triggers.flows.program(for: progress.state), progress)
     }
 

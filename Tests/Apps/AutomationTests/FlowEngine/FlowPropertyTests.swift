@@ -65,8 +65,10 @@ struct FlowPropertyTests {
             default: return "the last action does not fit the status"
             }
             let input = input(for: state, after: actions.last, &random)
-            guard let stored = try? JSONParser.parse(state.json.encoded) else { return "the state cannot be read" }
-            let restored = program.step(FlowState(json: stored), input, now: FlowCase.now)
+            guard let stored = try? FlowState(json: JSONParser.parse(state.json.encoded)) else {
+                return "the state cannot be read"
+            }
+            let restored = program.step(stored, input, now: FlowCase.now)
             if state.isFinished { return restored.actions.isEmpty ? nil : "a finished flow continues" }
             (state, actions) = program.step(state, input, now: FlowCase.now)
             guard restored.state.json == state.json, restored.actions.map(text) == actions.map(text) else {

@@ -11,7 +11,13 @@ package enum FlowKind: String, Sendable, CaseIterable {
         source customerId version attributes
         """.split(separator: " ").map(String.init)
 
-    package init(of document: JSONValue) { self = Self(rawValue: document.string("kind")) ?? .conversation }
+    /// A draft with an unknown kind is checked as a flow for conversations. The check reports its kind as a mistake.
+    package init(of document: JSONValue) { self = Self(declaredIn: document) ?? .conversation }
+
+    /// A document without a kind is for conversations. Returns nil if this release does not know the kind.
+    package init?(declaredIn document: JSONValue) {
+        self.init(rawValue: document["kind"]?.text ?? Self.conversation.rawValue)
+    }
 
     /// The fields of the built-in variables, besides `now`.
     package var variables: KeyValuePairs<String, [String]> {

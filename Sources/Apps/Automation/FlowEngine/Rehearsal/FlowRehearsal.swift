@@ -33,16 +33,26 @@ package struct FlowRehearsal: Sendable {
     /// The number of results that each step has had.
     private var resultCounts: JSONValue
 
-    /// Starts a run, or continues from a ``snapshot``.
-    package init(_ program: FlowProgram, script: FlowScript, now: Date, snapshot: JSONValue? = nil) {
+    /// Starts a run.
+    package init(_ program: FlowProgram, script: FlowScript, now: Date) {
+        self.init(program, script: script, now: now, state: FlowState(), resultCounts: [:])
+        record(
+            program.start(context: script.json["context"] ?? [:], inputs: script.json["inputs"] ?? [:], now: self.now))
+    }
+
+    /// Continues from a ``snapshot``.
+    package init(_ program: FlowProgram, script: FlowScript, now: Date, snapshot: JSONValue) throws {
+        self.init(
+            program, script: script, now: now, state: try FlowState(json: snapshot),
+            resultCounts: snapshot["resultCounts"] ?? [:])
+    }
+
+    private init(_ program: FlowProgram, script: FlowScript, now: Date, state: FlowState, resultCounts: JSONValue) {
         self.program = program
         self.script = script
         self.now = script.now ?? now
-        state = FlowState(json: snapshot ?? [:])
-        resultCounts = snapshot?["resultCounts"] ?? [:]
-        guard snapshot == nil else { return }
-        record(
-            program.start(context: script.json["context"] ?? [:], inputs: script.json["inputs"] ?? [:], now: self.now))
+        self.state = state
+        self.resultCounts = resultCounts
     }
 
     /// A ``FlowState`` in JSON, with its sensitive values.

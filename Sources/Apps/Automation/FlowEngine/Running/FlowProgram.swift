@@ -55,7 +55,7 @@ package struct FlowProgram: Sendable {
     /// Runs from the first step until the flow waits or finishes.
     /// - Parameter context: an object with the variables of the flow's kind.
     package func start(context: JSONValue, inputs: JSONValue, now: Date) -> Progress {
-        var state = FlowState(json: [:])
+        var state = FlowState()
         state.frame = flow.firstFrame(as: root, inputs: inputs)
         state.context = flow.kind.context(from: context)
         let latest: [FlowVersion] = calls.filter { $0.key.version == nil }.values.sorted { $0.id < $1.id }

@@ -36,9 +36,19 @@ package struct FlowState: Sendable {
     var stepCount: Int
     var stepsWithoutAnswer: Int
 
-    /// Reads the result of ``json``.
-    package init(json: JSONValue) {
-        status = FlowStatus(rawValue: json.string("status")) ?? .failed
+    /// The state of a run that has not started. It waits for no input.
+    package init() { self.init(status: .failed, json: [:]) }
+
+    /// Reads the result of ``json``, and throws if this release does not know its status.
+    package init(json: JSONValue) throws {
+        guard let status = FlowStatus(rawValue: json.string("status")) else {
+            throw StepFailure("The flow's state has a status that this release does not know.")
+        }
+        self.init(status: status, json: json)
+    }
+
+    private init(status: FlowStatus, json: JSONValue) {
+        self.status = status
         expectsSensitiveMessage = json["expectsSensitiveMessage"] == true
         isWithBot = json["isWithBot"] == true
         frame = Frame(json: json["frame"] ?? .null)

@@ -136,6 +136,6 @@ struct Turn {
         guard max(state.frame.variables.nesting, state.context.nesting) <= FlowLimits.nesting else {
             throw StepFailure("The flow's variables would have more than \(FlowLimits.nesting) levels.")
         }
-        state = FlowState(json: try JSONParser.parse(bytes))
+        state = try FlowState(json: JSONParser.parse(bytes))
     }
 }

@@ -78,7 +78,9 @@ enum AuthenticateStep: StepKind {
     }
 
     static func resume(_ step: Step, with input: FlowInput, _ turn: inout Turn) throws -> Transition {
-        let stage = Stage(rawValue: turn.state.frame.dialogs.string(step.id)) ?? .identifier
+        guard let stage = Stage(rawValue: turn.state.frame.dialogs[step.id]?.text ?? Stage.identifier.rawValue) else {
+            throw StepFailure("The authentication is at a stage that this release does not know.")
+        }
         switch input {
         case .result(let result): return try take(result, at: stage, step, &turn)
         case .timeout: return giveUp(stage, &turn)

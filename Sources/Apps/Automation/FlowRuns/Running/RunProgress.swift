@@ -12,12 +12,22 @@ struct RunProgress: Codable {
         let deadline: Date
     }
 
+    /// Reads the interpreter's state while the run is loaded, so that an unreadable one fails only this run.
+    private struct StoredState: Codable {
+        let value: FlowState
+
+        init(_ value: FlowState) { self.value = value }
+        init(from decoder: any Decoder) throws { value = try FlowState(json: EmbeddedJSON(from: decoder).value) }
+
+        func encode(to encoder: any Encoder) throws { try EmbeddedJSON(value.json).encode(to: encoder) }
+    }
+
     var opening: Opening?
     /// Whether the run belongs to a phone call that Tandem carries.
     var isOnCall: Bool?
     /// The last text for the caller, which is repeated after a restart.
     var spoken: String?
-    private var state = EmbeddedJSON(.null)
+    private var state = StoredState(FlowState())
     private(set) var pending: [RunEffect] = []
     /// The number of effects that are done. It makes the idempotency key of the next one.
     private(set) var sequence = 0
@@ -42,7 +52,7 @@ struct RunProgress: Codable {
         adopt(program.start(context: context, inputs: inputs, now: now), now: now)
     }
 
-    var flow: FlowState { FlowState(json: state.value) }
+    var flow: FlowState { state.value }
 
     /// The message that the customer is to answer now.
     var openPrompt: Int? { pending.isEmpty && flow.status == .message ? prompt : nil }
@@ -113,7 +123,7 @@ struct RunProgress: Codable {
     }
 
     private mutating func adopt(_ turn: FlowProgram.Progress, now: Date) {
-        state = EmbeddedJSON(turn.state.json)
+        state = StoredState(turn.state)
         deadline = nil
         for action in turn.actions {
             switch action {

@@ -41,6 +41,7 @@ struct TaskShape: Sendable {
             let name = attribute["name"]?.text ?? ""
             let field = "attributes.\(name)"
             let key = Self.key(name)
+            // A value of a newer type is passed on as text. The cluster checks it, and refuses only that task.
             types[field] = FieldType(rawValue: attribute["type"]?.text ?? "") ?? .text
             choices[field] = attribute["choices"]?.list?.compactMap(\.text)
             byName[Self.key(field)] = [field]

@@ -51,13 +51,13 @@ struct Analysis {
             } catch { failure = error }
         }
         if interaction.isSpoken, transcript.lines.isEmpty {
-            transcript.lines = try await SpokenMessages(services).messages(in: conversation.id).map {
-                line($0, isSpoken: true)
+            transcript.lines = try await SpokenMessages(services).messages(in: conversation.id).compactMap {
+                line($0, in: conversation, isSpoken: true)
             }
         }
         transcript.lines += try await conversation.messages(
             from: interaction.startedAt - 0.001, to: interaction.endedAt, stores
-        ).map { line($0, isSpoken: false) }
+        ).compactMap { line($0, in: conversation, isSpoken: false) }
         var size = 0
         transcript.lines = transcript.lines.sorted { $0.time < $1.time }.prefix(Self.lineLimit).prefix {
             size += $0.text.utf8.count
@@ -85,11 +85,16 @@ struct Analysis {
         }
     }
 
-    private func line(_ message: Message, isSpoken: Bool) -> TranscriptLine {
-        let text = Masking.masked(Words.cleaned(message.text, limit: Self.lineLength))
-        let delay = isSpoken ? Self.livePause + Self.wordSeconds * Double(Words.of(text).count) : 0
-        return TranscriptLine(
-            .init(rawValue: message.from) ?? .system, agent: message.agent, time: message.time - delay, text: text)
+    /// A message from an unknown kind of sender is logged and left out.
+    private func line(_ message: Message, in conversation: Conversation, isSpoken: Bool) -> TranscriptLine? {
+        services.decodeOrReport("message \(message.number) of conversation \(conversation.id)") {
+            guard let speaker = TranscriptLine.Speaker(rawValue: message.from) else {
+                throw UnreadableData(reason: "This release does not know its sender.")
+            }
+            let text = Masking.masked(Words.cleaned(message.text, limit: Self.lineLength))
+            let delay = isSpoken ? Self.livePause + Self.wordSeconds * Double(Words.of(text).count) : 0
+            return TranscriptLine(speaker, agent: message.agent, time: message.time - delay, text: text)
+        }
     }
 
     /// Each side has its own track, so the speaker is certain.
