@@ -75,13 +75,20 @@ struct ArticleCatalogue {
         return Dictionary(uniqueKeysWithValues: try rows.decode(Published.self).map { ($0.id, $0) })
     }
 
+    /// Returns the first batch that has a readable entry, so that unreadable ones do not hold back the rest.
     func entries(notEmbeddedIn space: String, limit: Int) async throws -> [Entry] {
-        try await services.database.query(
-            """
-            SELECT own.*, entry.revision FROM knowledge_entries entry JOIN \(sql: Self.published) USING (base, id)
-            WHERE base = \(base) AND embedding_space IS DISTINCT FROM \(space) LIMIT \(limit)
-            """
-        ).decodeReadable(Entry.self, services)
+        var cursor = ""
+        while true {
+            let rows = try await services.database.query(
+                """
+                SELECT own.*, entry.revision FROM knowledge_entries entry JOIN \(sql: Self.published) USING (base, id)
+                WHERE base = \(base) AND embedding_space IS DISTINCT FROM \(space) AND entry.id > \(cursor)
+                ORDER BY entry.id LIMIT \(limit)
+                """)
+            let entries = try rows.decodeReadable(Entry.self, services)
+            guard entries.isEmpty, let last = rows.last else { return entries }
+            cursor = try last.get("id")
+        }
     }
 
     private func rows(of id: String, where condition: SQL) async throws -> [Row] {
