@@ -33,15 +33,10 @@ struct CallbackBooking {
         request.attributes = callback.attributes ?? session.state.numberAttributes
         request.customer = .init(international: callback.number)
         request.customerUnverified = callback.number == session.state.customer.number ? nil : true
-        while true {
-            do {
-                return try await send(in: session) { [request] in try await $0.createCallback(request) }
-            } catch TandemError.refused(let problem) where problem.status != 429 {
-                guard request.customerUnverified != nil, problem.isBelowVersionFloor else {
-                    return openCallback(namedBy: problem)
-                }
-                request.customerUnverified = nil
-            }
+        do {
+            return try await send(in: session) { [request] in try await $0.createCallback(request) }
+        } catch TandemError.refused(let problem) where problem.status != 429 {
+            return openCallback(namedBy: problem)
         }
     }
 
