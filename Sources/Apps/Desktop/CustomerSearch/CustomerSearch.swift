@@ -24,7 +24,11 @@ package enum CustomerSearch: Feature {
         CREATE TABLE customer_index_scan (position text);
         """,
         """
-        ALTER TABLE customer_index ADD COLUMN identifiers text[] NOT NULL DEFAULT '{}', ADD COLUMN read_at timestamptz;
+        ALTER TABLE customer_index ADD COLUMN identifiers text[] NOT NULL DEFAULT '{}';
+        DELETE FROM customer_index_scan;
+        """,
+        """
+        ALTER TABLE customer_index ADD COLUMN read_at timestamptz;
         DELETE FROM customer_index_scan;
         \(ErasedCustomers.schema);
         """,
