@@ -2246,6 +2246,8 @@ export type EmergencyStateInput = { active: boolean };
 
 export type EmptyInput = Record<string, never>;
 
+export type ErasedAddressesInput = { addresses: string[] };
+
 export type ErasedCustomer = { id: string; identifiers: string[] };
 
 export type ErasedCustomerPage = { asOf: string; items: ErasedCustomer[]; nextCursor?: string | null };
@@ -2264,6 +2266,10 @@ export type Erasure = {
 };
 
 export type ErasureConfirmation = { erasure: string };
+
+export type ErasureDigest = { id: string };
+
+export type ErasureDigestList = { items: ErasureDigest[]; nextCursor?: string | null };
 
 export type ErasureParticipant = { id: string; owner: string; unconfirmed: string[] };
 
@@ -5207,7 +5213,11 @@ export type ResolvedCustomer = { customer?: Customer | null; match: "one" | "non
 
 export type RestoreFinishInput = { batches: number };
 
-export type RestoreInput = { replace?: boolean | null; versions: Record<string, number> };
+export type RestoreInput = {
+  keyFingerprint?: string | null;
+  replace?: boolean | null;
+  versions: Record<string, number>;
+};
 
 export type RestoredRecord = {
   content: string;
@@ -7867,6 +7877,7 @@ export type Routes = {
     };
     "/application-backups/{id}/files/{fileId}": { request: { path: { fileId: string; id: string } }; response: Blob };
     "/application-backups/{id}/rows": { request: { path: { id: string }; query?: { cursor?: string } }; response: BackupRows };
+    "/application-erasures": { request: { query?: { cursor?: string; limit?: number } }; response: ErasureDigestList };
     "/attendants": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: AttendantList;
@@ -9441,6 +9452,7 @@ export type Routes = {
     "/directory/heartbeat": { request: unknown; response: OwnStatus };
     "/do-not-contact-lists/{id}/entries": { request: { path: { id: string }; body: NewDoNotContactEntries }; response: undefined };
     "/do-not-contact-lists/{id}/imports": { request: { path: { id: string }; body: Blob }; response: ListImport };
+    "/erased-customers/{id}/addresses": { request: { path: { id: string }; body: ErasedAddressesInput }; response: undefined };
     "/erasure-participants/{id}/confirm": { request: { path: { id: string }; body: ErasureConfirmation }; response: undefined };
     "/evaluation-forms/{id}/publish": { request: { path: { id: string } }; response: EvaluationFormVersion };
     "/evaluations": { request: { body: NewEvaluation }; response: EvaluationSummary };
