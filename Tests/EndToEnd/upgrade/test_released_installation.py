@@ -157,7 +157,7 @@ def test_at_floor_2_an_erasure_is_not_done_while_the_index_has_missed_an_address
 def test_at_floor_2_claims_outside_the_widget_are_unverified_and_stay_so():
     with ReleaseStack(RELEASE) as stack, Centre(stack, STATE["flow"]["origin"]) as centre:
         admin, phone = stack.admin, new_number()
-        zoe = centre.customer("Zoe", phones=[phone], divisions=["shop"])
+        zoe = admin.post("/customers", {"name": "Zoe", "phones": [phone], "divisions": ["shop"]})["id"]
         until(lambda: admin.get("/customers", phone=phone)["items"], "the number to be known")
         queue = centre.queue(callback={"enabled": True})
         claim = {"queue": queue, "number": phone, "customer": {"phone": phone}, "customerUnverified": True}
