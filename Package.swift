@@ -37,6 +37,7 @@ let applications: [SwiftSetting] = [
 let nio = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
 let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
 let nioHTTP1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
+let nioEmbedded = Target.Dependency.product(name: "NIOEmbedded", package: "swift-nio")
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
 let arguments = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
 let hummingbirdCore = Target.Dependency.product(name: "HummingbirdCore", package: "hummingbird")
@@ -95,13 +96,6 @@ func test(_ path: String, _ dependencies: [Target.Dependency], exclude: [String]
     return .testTarget(
         name: name, dependencies: dependencies, path: "Tests/\(path)", exclude: exclude, swiftSettings: tests)
 }
-
-// The features that no other feature depends on.
-let features: [Target.Dependency] = [
-    "Assist", "Colleagues", "CustomerSearch", "Dashboards", "ExternalRouting", "JourneyAnalysis", "MetaChannels",
-    "Quality", "ReportExports", "SocialNetworks", "Supervision", "CoBrowse", "Engagement", "Dialer", "Coaching",
-    "TeamChat", "WorkCapture", "WorkTriggers",
-]
 
 let package = Package(
     name: "tandem",
@@ -300,7 +294,14 @@ let package = Package(
         library("Apps/Workforce", "Planning", ["Primitives", "TextFiles"]),
         feature("Workforce", "Workforce", ["Alerts", "Planning", "WhatIf"]),
         feature("Workforce", "Coaching", ["MessageStore", "Workforce"]),
-        program("Apps", "tandem-apps", features + [arguments, lifecycle, logging]),
+        library(
+            "Apps/Assembly", "AllFeatures",
+            [
+                "Assist", "Colleagues", "CustomerSearch", "Dashboards", "ExternalRouting", "JourneyAnalysis",
+                "MetaChannels", "Quality", "ReportExports", "SocialNetworks", "Supervision", "CoBrowse", "Engagement",
+                "Dialer", "Coaching", "TeamChat", "WorkCapture", "WorkTriggers",
+            ]),
+        program("Apps", "tandem-apps", ["AllFeatures", arguments, lifecycle, logging]),
 
         // These let Scripts/build compile several programs in one parallel build.
         .target(name: "Servers", dependencies: ["tandem-node", "tandem-apps", "tandemctl"], path: "Scripts/Servers"),
@@ -356,7 +357,8 @@ let package = Package(
         test("Cluster/ScenarioTests", ["ScenarioReference", "JSONDocuments"], exclude: ["Scenarios"]),
         test("Cluster/LabTests", ["History", "Linearizability", "TextFiles", yams]),
         .target(
-            name: "AppsTestSupport", dependencies: features, path: "Tests/Apps/AppsTestSupport", swiftSettings: tests),
+            name: "AppsTestSupport", dependencies: ["AllFeatures", hummingbird, nioEmbedded, nioPosix],
+            path: "Tests/Apps/AppsTestSupport", swiftSettings: tests),
         test("Apps/LibrariesTests", ["AppsTestSupport"], exclude: ["Expressions/Cases", "Expressions/README.md"]),
         test("Apps/AutomationTests", ["AppsTestSupport"], exclude: ["FlowEngine/Cases"]),
     ]

@@ -14,6 +14,10 @@ enum AreaTable {
         "Colleagues": ["Automation", "Channels", "Desktop", "Phone"],
         "Outbound": ["Automation", "Channels", "Desktop", "Insights", "Phone"],
         "Workforce": ["Automation", "Channels", "Desktop", "Insights", "Outbound", "Phone"],
+        "Assembly": [
+            "Automation", "Channels", "Colleagues", "Desktop", "Insights", "Outbound", "Phone", "Tasks", "Website",
+            "Workforce",
+        ],
     ]
 
     /// Returns `Phone` for `Sources/Apps/Phone/Calls`, and nil for a target outside the areas.

@@ -5,7 +5,7 @@
 enum ImportTable {
     struct Row {
         /// 0 base, 1 pure, 2 application, 3 transport, 4 adapters and clients of the API, 5 the whole node, 6 executables;
-        /// 7 the core of the applications, 8 to 15 their features, 16 their executable.
+        /// 7 the core of the applications, 8 to 17 their features, 18 the list of those, 19 their executable.
         let height: Int
         let imports: Set<String>
 
@@ -196,12 +196,19 @@ enum ImportTable {
                 + " Alerts ChildProcesses Cryptography Hummingbird NIOPosix Planning Primitives Reporting TextFiles WhatIf"
         ),
         "Coaching": Row(11, feature + " Alerts Hummingbird MessageStore Planning Reporting Workforce"),
-        "tandem-apps": Row(
+        "AllFeatures": Row(
             18,
-            "CoBrowse Colleagues Engagement PhoneSystems TeamChat Coaching Planning Workforce Channels Mail MailFormat Messengers MetaChannels SMS Social SocialNetworks "
-                + "Assist Bots Knowledge LanguageModels TextAnalysis TextFiles "
-                + "Asterisk Payments Recordings PhoneSetup Calls Campaigns Dialer MessageCampaigns Pacing Primitives Quality "
-                + "AppCore Flows WorkTriggers Accounts AgentScripts Supervision Alerts CustomerSearch JourneyAnalysis MessageStore Desktop FlowRuns ExternalRouting WebChat Webhooks WhatIf WorkCapture Reporting Dashboards DataActions ReportExports JSONDocuments ArgumentParser ServiceLifecycle Logging YAMLDocuments Foundation"
+            "AppCore Accounts AgentScripts Alerts Assist Bots Calls Campaigns Channels Coaching CoBrowse "
+                + "Colleagues CustomerSearch Dashboards DataActions Desktop Dialer Engagement ExternalRouting "
+                + "FlowRuns Flows JourneyAnalysis Knowledge LanguageModels Mail MessageCampaigns MessageStore "
+                + "Messengers MetaChannels Payments PhoneSetup PhoneSystems Quality Recordings ReportExports "
+                + "Reporting SMS Social SocialNetworks Supervision TeamChat WebChat Webhooks WhatIf WorkCapture "
+                + "Workforce WorkTriggers"
+        ),
+        "tandem-apps": Row(
+            19,
+            "AllFeatures AppCore ArgumentParser Asterisk Bots Foundation JSONDocuments LanguageModels Logging "
+                + "MailFormat Pacing Planning Primitives ServiceLifecycle TextAnalysis TextFiles YAMLDocuments"
         ),
         "tandem-lab": Row(
             6,

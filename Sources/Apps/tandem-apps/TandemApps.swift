@@ -1,55 +1,10 @@
-import Accounts
-import AgentScripts
-import Alerts
+import AllFeatures
 import AppCore
 import ArgumentParser
-import Assist
 import Asterisk
-import Bots
-import Campaigns
-import Channels
-import CoBrowse
-import Colleagues
-import Dialer
-import MessageCampaigns
-import CustomerSearch
-import Mail
-import SMS
-import Messengers
-import Social
-import SocialNetworks
-import MetaChannels
-import Dashboards
-import DataActions
-import Desktop
-import Engagement
-import ExternalRouting
-import FlowRuns
-import Flows
 import Foundation
-import JourneyAnalysis
-import Knowledge
-import LanguageModels
 import Logging
-import MessageStore
-import Payments
-import Coaching
-import PhoneSystems
-import Quality
-import Recordings
-import ReportExports
-import Reporting
 import ServiceLifecycle
-import Supervision
-import TeamChat
-import PhoneSetup
-import Calls
-import WebChat
-import Webhooks
-import WhatIf
-import WorkCapture
-import Workforce
-import WorkTriggers
 
 @main
 struct TandemApps: AsyncParsableCommand {
@@ -62,19 +17,6 @@ struct TandemApps: AsyncParsableCommand {
         subcommands: [MailCommand.self, IntentsCommand.self, PacingCommand.self, ForecastCommand.self]
     )
 
-    /// Every feature, in the order of their migrations.
-    private static let features: [any Feature.Type] = [
-        Accounts.self, Alerts.self, DataActions.self, LanguageModels.self, Knowledge.self, Bots.self, Payments.self,
-        Flows.self, FlowRuns.self, WorkTriggers.self,
-        MessageStore.self, Desktop.self, WebChat.self, Webhooks.self, Supervision.self,
-        CustomerSearch.self, JourneyAnalysis.self, ExternalRouting.self, WorkCapture.self,
-        Reporting.self, Dashboards.self, ReportExports.self, WhatIf.self, AgentScripts.self, Assist.self,
-        Mail.self, SMS.self, Messengers.self, Social.self, ContactLists.self, Dialer.self, Channels.self,
-        MailReplies.self, SocialNetworks.self,
-        MetaChannels.self, PhoneSetup.self, Recordings.self, Calls.self, MessageCampaigns.self, Campaigns.self,
-        Quality.self, Workforce.self, Coaching.self, CoBrowse.self, Engagement.self, PhoneSystems.self,
-        Colleagues.self, TeamChat.self,
-    ]
     /// Requests in progress get this long to finish after a signal.
     private static let shutdownLimit = Duration.seconds(5)
 
@@ -97,7 +39,8 @@ struct TandemApps: AsyncParsableCommand {
             LoggingSystem.bootstrap { StreamLogHandler.standardError(label: $0) }
             var logger = Logger(label: "tandem-apps")
             logger.logLevel = Logger.Level(rawValue: settings.log.level) ?? .info
-            let instance = try AppInstance(settings, features: Self.features, hasTestClock: testClock, logger: logger)
+            let instance = try AppInstance(
+                settings, features: AllFeatures.list, hasTestClock: testClock, logger: logger)
             guard !check else { return print("\(config) is valid") }
             if configureVoice {
                 guard let folder = settings.voice.map(AsteriskFolder.init) else {

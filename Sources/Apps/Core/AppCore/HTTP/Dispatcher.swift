@@ -7,29 +7,29 @@ import NIOCore
 import NIOHTTP1
 import TandemSDK
 
-struct AppContext: RequestContext {
-    var coreContext: CoreRequestContextStorage
+package struct AppContext: RequestContext {
+    package var coreContext: CoreRequestContextStorage
     let channel: any Channel
 
-    init(source: ApplicationRequestContextSource) {
+    package init(source: ApplicationRequestContextSource) {
         coreContext = CoreRequestContextStorage(source: source)
         channel = source.channel
     }
 }
 
 /// Sends each request to a route of the applications, to a node, or to the web app's files.
-struct Dispatcher: HTTPResponder {
+package struct Dispatcher: HTTPResponder {
     private let services: Services
     private let table: RouteTable
     private let site: StaticSite
 
-    init(_ registry: Registry, services: Services) {
+    package init(_ registry: Registry, services: Services) {
         self.services = services
         table = RouteTable(registry.routes)
         site = StaticSite(services.settings.web, frameAncestors: registry.frameAncestors)
     }
 
-    func respond(to request: Request, context: AppContext) async throws -> Response {
+    package func respond(to request: Request, context: AppContext) async throws -> Response {
         let began = ContinuousClock.now
         let call = Call(request, on: context.channel, services: services)
         var label = "other"

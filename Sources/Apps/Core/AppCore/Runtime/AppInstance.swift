@@ -27,7 +27,10 @@ package struct AppInstance: Service {
         }
     }
 
-    package func run() async throws {
+    package func run() async throws { try await run(serve: listen) }
+
+    /// Runs the database, the features and their background work until `serve` returns.
+    package func run(serve: (Registry, Services) async throws -> Void) async throws {
         var postgres: PostgresServer?
         if let directory = settings.database.directory {
             postgres = try await PostgresServer(
@@ -45,7 +48,12 @@ package struct AppInstance: Service {
         // It starts first, because a frozen instance can hold a lock that the migrations need.
         async let _: Void = SessionWatchdog(database, logger: logger).run()
         try await cancelWhenGracefulShutdown { try await migrate(database) }
-        try await serve(try await install(services), services)
+        let registry = try await install(services)
+        try await withThrowingDiscardingTaskGroup { group in
+            for task in registry.backgroundTasks { group.addTask(operation: task) }
+            defer { group.cancelAll() }
+            try await serve(registry, services)
+        }
     }
 
     private var migrations: [Migrations] {
@@ -114,14 +122,10 @@ package struct AppInstance: Service {
         return registry
     }
 
-    private func serve(_ registry: Registry, _ services: Services) async throws {
+    private func listen(_ registry: Registry, _ services: Services) async throws {
         let resources = ServerResources(https: https, keys: services.cluster.keySet, logger: logger)
         services.metrics.register { resources.metrics }
-        try await withThrowingDiscardingTaskGroup { group in
-            group.addTask(operation: resources.watcher.run)
-            for task in registry.backgroundTasks { group.addTask(operation: task) }
-            defer { group.cancelAll() }
-            try await AppServer.run(registry, services: services, resources: resources, logger: logger)
-        }
+        async let _: Void = resources.watcher.run()
+        try await AppServer.run(registry, services: services, resources: resources, logger: logger)
     }
 }

@@ -1,0 +1,64 @@
+import Accounts
+import AgentScripts
+import Alerts
+import AppCore
+import Assist
+import Bots
+import Calls
+import Campaigns
+import Channels
+import Coaching
+import CoBrowse
+import Colleagues
+import CustomerSearch
+import Dashboards
+import DataActions
+import Desktop
+import Dialer
+import Engagement
+import ExternalRouting
+import FlowRuns
+import Flows
+import JourneyAnalysis
+import Knowledge
+import LanguageModels
+import Mail
+import MessageCampaigns
+import MessageStore
+import Messengers
+import MetaChannels
+import Payments
+import PhoneSetup
+import PhoneSystems
+import Quality
+import Recordings
+import ReportExports
+import Reporting
+import SMS
+import Social
+import SocialNetworks
+import Supervision
+import TeamChat
+import WebChat
+import Webhooks
+import WhatIf
+import WorkCapture
+import Workforce
+import WorkTriggers
+
+/// The features of the applications.
+package enum AllFeatures {
+    /// In the order of their migrations.
+    package static let list: [any Feature.Type] = [
+        Accounts.self, Alerts.self, DataActions.self, LanguageModels.self, Knowledge.self, Bots.self, Payments.self,
+        Flows.self, FlowRuns.self, WorkTriggers.self,
+        MessageStore.self, Desktop.self, WebChat.self, Webhooks.self, Supervision.self,
+        CustomerSearch.self, JourneyAnalysis.self, ExternalRouting.self, WorkCapture.self,
+        Reporting.self, Dashboards.self, ReportExports.self, WhatIf.self, AgentScripts.self, Assist.self,
+        Mail.self, SMS.self, Messengers.self, Social.self, ContactLists.self, Dialer.self, Channels.self,
+        MailReplies.self, SocialNetworks.self,
+        MetaChannels.self, PhoneSetup.self, Recordings.self, Calls.self, MessageCampaigns.self, Campaigns.self,
+        Quality.self, Workforce.self, Coaching.self, CoBrowse.self, Engagement.self, PhoneSystems.self,
+        Colleagues.self, TeamChat.self,
+    ]
+}
