@@ -57,11 +57,11 @@ package struct Consents: Sendable {
         return true
     }
 
-    /// Returns those of the addresses that have opted out.
+    /// Returns those of the addresses that have opted out. A state that this release does not know counts as such.
     package func optedOut(among addresses: [String], on channel: String) async throws -> Set<String> {
         let known = Dictionary(addresses.map { (Self.id(of: $0, on: channel), $0) }) { first, _ in first }
         let rows = try await database.query(
-            "SELECT id FROM consents WHERE id = ANY(\(Array(known.keys))) AND state = 'optedOut'")
+            "SELECT id FROM consents WHERE id = ANY(\(Array(known.keys))) AND state <> 'optedIn'")
         return Set(try rows.compactMap { known[try $0.get("id")] })
     }
 
