@@ -363,7 +363,7 @@ let package = Package(
         test("Apps/AutomationTests", ["AppsTestSupport"], exclude: ["FlowEngine/Cases"]),
     ]
 )
-for area in ["Core", "Desktop", "Channels", "Website", "Phone", "Outbound", "Insights", "Workforce"] {
+for area in ["Core", "Desktop", "Channels", "Website", "Phone", "Colleagues", "Outbound", "Insights", "Workforce"] {
     package.targets.append(test("Apps/\(area)Tests", ["AppsTestSupport"]))
 }
 

@@ -1,6 +1,6 @@
 """Chats, messages and files through the API."""
 
-from support.api import count_until_limited, pointers, refused
+from support.api import pointers, refused
 from support.images import png
 from support.marker import stored_files
 from support.team import TeamChat, colleagues
@@ -51,26 +51,6 @@ def test_a_group_records_its_changes_and_ends_with_its_last_member(centre, other
     until(lambda: not stored_files(stack, file), "the file to be deleted")
 
 
-def test_history_is_paged_and_searched_and_only_authors_change_it(centre):
-    ann, ben = colleagues(centre, "Ann", "Ben")
-    chat = TeamChat(ann, ben)
-    for text in ("100% sure", "100 parcels", "Sure"):
-        chat.send(ann, text)
-
-    cursor = ben.api.get(f"{chat.path}/messages", limit=2)["nextCursor"]
-    assert chat.texts(ben, cursor=cursor) == chat.texts(ben, q="0%") == ["100% sure"]
-    assert chat.texts(ben, q="SURE") == ["100% sure", "Sure"]
-    for method in ("PUT", "DELETE"):
-        refused(ben.api.request(method, f"{chat.path}/messages/1", {"text": "No"}), 404)
-    ann.api.put(f"{chat.path}/messages/1", {"text": "Fairly sure"})
-    ann.api.delete(f"{chat.path}/messages/2")
-
-    edited, deleted, _ = chat.messages(ben)
-    assert edited["text"] == "Fairly sure" and edited["editedAt"]
-    assert (deleted["kind"], deleted["text"]) == ("deleted", "")
-    refused(ann.api.request("PUT", f"{chat.path}/messages/2", {"text": "Back"}), 404)
-
-
 def test_a_file_belongs_to_one_message_of_one_chat(centre, stack):
     ann, ben = colleagues(centre, "Ann", "Ben")
     chat, other = TeamChat(ann, ben), TeamChat(ann, ben, name="Other")
@@ -91,23 +71,6 @@ def test_a_file_belongs_to_one_message_of_one_chat(centre, stack):
     ann.api.delete(f"{chat.path}/messages/{message['number']}")
     refused(ben.api.request("GET", path), 404)
     until(lambda: not stored_files(stack, file), "the file to be deleted")
-
-
-def test_bad_input_and_floods_are_refused(centre):
-    ann, ben, cleo = colleagues(centre, "Ann", "Ben", "Cleo")
-    chat = TeamChat(ann, ben)
-
-    def post(path, **body):
-        return ann.api.request("POST", path, body)
-
-    assert pointers(post("/team-chats", members=[ann.id])) == ["/members"]
-    assert pointers(post("/team-chats", members=[ben.id, cleo.id])) == ["/name"]
-    assert pointers(post("/team-chats", members=[f"u{n}" for n in range(100)], name="All")) == ["/members"]
-    for text in (" \n", "a" * 10_001):
-        assert pointers(post(f"{chat.path}/messages", clientId="a", text=text)) == ["/text"]
-    chat.send(ann, "a" * 10_000)
-    assert count_until_limited(lambda: post(f"{chat.path}/messages", clientId="b", text="b"), 201, 1_000) > 100
-    assert len(chat.texts(ben)) == 2
 
 
 def test_a_deleted_users_messages_stay_and_a_new_user_with_the_id_gets_none(centre):

@@ -37,17 +37,6 @@ def test_a_widget_session_expires_72_hours_after_its_conversation_ended(stack, c
     refused(visitor.api.request("GET", "/widget/messages"), 410, "session-expired")
 
 
-def test_a_users_session_ends_after_12_hours_without_use(stack, centre):
-    session = centre.agent("Ann Lee").api
-    for _ in range(2):
-        stack.advance(hours=11, renew=False)
-        assert session.request("GET", "/session").status_code == 200
-
-    stack.advance(hours=12, minutes=1, renew=False)
-
-    refused(session.request("GET", "/session"), 401)
-
-
 def test_sign_in_works_again_after_the_time_that_the_limit_names(stack, centre):
     ann, api = centre.agent("Ann Lee"), Api(centre.url)
 

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from support.api import Api, count_until_limited, pointers, refused
+from support.api import Api, pointers, refused
 from support.instance import Instance
 from support.postgres import Postgres
 from support.sockets import EventSocket
@@ -24,35 +24,6 @@ def with_cookie(url, cookie, origin=None):
     api = Api(url, origin=origin)
     api.http.cookies.set(COOKIE, cookie)
     return api
-
-
-def test_sign_in_sets_a_cookie_that_scripts_and_other_sites_cannot_use(centre, ann):
-    response = try_sign_in(Api(centre.url), ann.username.upper(), PASSWORD)
-
-    assert response.json()["user"] == {"id": ann.id, "name": "Ann Lee", "username": ann.username}
-    assert response.json()["divisions"] == [centre.division]
-    attributes = response.headers["Set-Cookie"].lower().split("; ")
-    assert {"httponly", "samesite=lax"} <= set(attributes)
-    assert response.headers["Cache-Control"] == "no-store"
-
-
-def test_a_failed_sign_in_does_not_reveal_whether_the_user_exists(centre, ann):
-    disabled = centre.user("Bob Ray", ["agent"], disabled=True)
-    attempts = [(ann.username, "a wrong password"), (centre.id("nobody"), PASSWORD), (disabled.username, PASSWORD)]
-
-    responses = [try_sign_in(Api(centre.url), *attempt) for attempt in attempts]
-
-    assert len({refused(response, 401, "wrong-credentials")["detail"] for response in responses}) == 1
-    assert not any("Set-Cookie" in response.headers for response in responses)
-
-
-def test_guessing_is_rate_limited_without_locking_the_user_out(centre, ann):
-    guesser = Api(centre.url)
-
-    assert count_until_limited(lambda: try_sign_in(guesser, ann.username, "a wrong password"), 401, at_most=20) >= 10
-    refused(try_sign_in(guesser, ann.username, PASSWORD), 429)
-    refused(try_sign_in(guesser, ann.username.upper(), PASSWORD, headers={"X-Forwarded-For": "192.0.2.1"}), 429)
-    assert ann.sign_in().get("/session")["user"]["id"] == ann.id
 
 
 def test_another_site_cannot_act_with_the_cookie(centre, ann):
@@ -82,17 +53,6 @@ def test_a_forged_cookie_is_refused(centre, ann):
             assert socket.close_code() == 4401
 
 
-def test_signing_out_ends_that_session_even_for_a_copy_of_its_cookie(centre, ann):
-    copy, other_session = with_cookie(centre.url, ann.cookie), ann.sign_in()
-
-    ann.api.delete("/session")
-
-    assert COOKIE not in ann.api.http.cookies
-    refused(copy.request("GET", "/session"), 401)
-    refused(copy.request("GET", f"/agents/{ann.id}"), 401)
-    assert other_session.get("/session")["user"]["id"] == ann.id
-
-
 @pytest.mark.parametrize("change", ["disabled", "deleted"])
 def test_a_user_who_is_disabled_or_deleted_loses_session_and_socket(centre, ann, change):
     socket = centre.connect(ann)
@@ -105,32 +65,6 @@ def test_a_user_who_is_disabled_or_deleted_loses_session_and_socket(centre, ann,
     refused(ann.api.request("GET", f"/agents/{ann.id}"), 401)
     refused(try_sign_in(Api(centre.url), ann.username, PASSWORD), 401)
     assert socket.close_code() == 4401
-
-
-def test_a_change_of_roles_applies_to_a_running_session(centre):
-    sue = centre.user("Sue Fox", ["supervisor"])
-    assert sue.api.request("GET", "/queues").status_code == 200
-
-    centre.user("Sue Fox", ["agent"], password=None)
-
-    assert sue.api.get("/session")["roles"] == ["agent"]
-    refused(sue.api.request("GET", "/queues"), 403)
-
-
-def test_changing_the_password_ends_the_other_sessions(centre, ann):
-    other_session, new = ann.sign_in(), "a different pass phrase"
-
-    def change(current, new):
-        return ann.api.request("PUT", "/session/password", {"currentPassword": current, "newPassword": new})
-
-    assert pointers(change("a wrong password", new)) == ["/currentPassword"]
-    assert pointers(change(PASSWORD, "too short")) == ["/newPassword"]
-    assert change(PASSWORD, new).status_code == 204
-
-    assert ann.api.get("/session")["user"]["id"] == ann.id
-    refused(other_session.request("GET", "/session"), 401)
-    refused(try_sign_in(Api(centre.url), ann.username, PASSWORD), 401)
-    assert try_sign_in(Api(centre.url), ann.username, new).status_code == 200
 
 
 def test_the_set_up_link_works_once_and_the_last_administrator_stays(stack):

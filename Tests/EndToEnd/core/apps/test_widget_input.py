@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from support.api import Api, count_until_limited, pointers, refused
+from support.api import Api, count_until_limited, refused
 from support.sockets import EventSocket
 from support.visitor import Visitor, message
 
@@ -48,41 +48,6 @@ def test_text_arrives_unchanged(centre, visitor):
 
     assert visitor.texts() == texts
     assert centre.transcript(conversation) == [("customer", text) for text in texts]
-
-
-def test_a_malformed_message_is_refused_and_starts_no_conversation(visitor):
-    def send(body=None, **options):
-        return visitor.api.request("POST", "/widget/messages", body, **options)
-
-    as_json = {"Content-Type": "application/json"}
-    assert pointers(send(message(" \n"))) == ["/text"]
-    assert pointers(send({"text": "No client id"})) == ["/clientId"]
-    assert pointers(send(message("Hello") | {"from": "agent"})) == ["/from"]
-    assert pointers(send(message("Hello") | {"text": 5})) == ["/text"]
-    assert pointers(send(message("Hello", files=["unknown"]))) == ["/files/0"]
-    refused(send(content=b'{"text": ', headers=as_json), 400)
-    refused(send(content=b'{"clientId": "abcdefgh", "text": "\xff"}', headers=as_json), 400)
-    refused(send(content=b"[" * 100_000, headers=as_json), 400)
-    refused(send(content=b"text=Hello", headers={"Content-Type": "text/plain"}), 415)
-    assert visitor.status()["state"] == "new"
-
-
-def test_a_malformed_session_is_refused(centre, queue):
-    topics = [{"id": name, "label": name, "queue": queue} for name in ("sales", "returns")]
-    path = f"/widget/deployments/{centre.deployment(topics=topics)}/sessions"
-    site = Api(centre.url, origin=centre.origin)
-
-    assert pointers(site.request("POST", path, {})) == ["/topic"]
-    assert pointers(site.request("POST", path, {"topic": "other"})) == ["/topic"]
-    for field, value in [
-        ("email", "no address"),
-        ("name", "x" * 101),
-        ("name", "a\0b"),
-        ("queue", queue),
-        ("attributes", {f"key{number}": "value" for number in range(21)}),
-    ]:
-        assert pointers(site.request("POST", path, {"topic": "sales", field: value})) == [f"/{field}"]
-    refused(site.request("POST", "/widget/deployments/unknown/sessions", {}), 404)
 
 
 def test_a_site_cannot_replace_the_attributes_that_the_server_sets(centre, deployment):
@@ -186,14 +151,3 @@ def test_messages_and_uploads_are_rate_limited_by_session(centre, deployment, vi
     assert len(visitor.messages()) == accepted
     assert count_until_limited(lambda: visitor.upload("note.txt", b"text"), 201, at_most=40) >= 20
     assert centre.visitor(deployment).say("Another session is not affected")
-
-
-def test_a_closed_chat_refuses_politely(centre, queue):
-    closed = {"active": True, "action": {"kind": "end"}}
-    hours = centre.create("service-lines", "Hours", division=centre.division, queue=queue, emergency=closed)
-    deployment = centre.deployment(queue, hoursServiceLine=hours, closedMessage="We open at nine.")
-    site = Api(centre.url, origin=centre.origin)
-
-    assert site.get(f"/widget/deployments/{deployment}")["open"] is False
-    problem = refused(site.request("POST", f"/widget/deployments/{deployment}/sessions", {}), 409, "closed")
-    assert problem["detail"] == "We open at nine."

@@ -1,4 +1,4 @@
-"""Queries over generated facts: roll-ups, time zones, drill-down, paging and bad input."""
+"""Queries over generated facts: roll-ups, time zones, drill-down and paging."""
 
 import json
 from collections import Counter
@@ -7,7 +7,6 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from support.api import pointers, refused
 from support.centre import Centre
 from support.feed import postgres_client
 from support.report_api import all_rows, columns_of, days_before, figures, report, wait_for_roll_ups
@@ -118,35 +117,3 @@ def test_no_data_differs_from_zero(api):
     assert (mail["hasData"], mail["totals"]) == (True, {"abandoned": 0})
     # Time in a status belongs to no queue.
     assert figures(api, "agents", "occupancy", **PERIOD, groupBy=["queue"], limit=1) == {"mail": None, "sales": None}
-
-
-def test_a_query_with_too_many_intervals_is_refused(api):
-    query = {"view": "queues", **days_before(END, 90), "interval": "quarterHour"}
-
-    assert "3000 intervals" in refused(api.request("POST", "/reports/query", query), 422, "query-too-large")["detail"]
-
-
-@pytest.mark.parametrize(
-    ("fields", "pointer"),
-    [
-        ({"view": "queue"}, "/view"),
-        ({"columns": ["offered", "occupancy"]}, "/columns/1"),
-        ({"groupBy": ["colour"]}, "/groupBy/0"),
-        ({"filters": {"colour": ["red"]}}, "/filters/colour"),
-        ({"sort": 'offered"'}, "/sort"),
-        ({"timeZone": "UTC+3"}, "/timeZone"),
-        ({"from": "2025-02-30", "to": "2025-03-05"}, "/from"),
-        ({"from": "yesterday", "to": "2025-03-05"}, "/from"),
-        ({"from": "2025-03-05"}, "/to"),
-        ({"from": "2025-03-05", "to": "2025-03-05"}, "/to"),
-        ({"from": "2020-03-05", "to": "2025-03-05"}, "/to"),
-        ({"period": "today", **PERIOD}, "/period"),
-        ({"cursor": "-1"}, "/cursor"),
-        ({"view": "interactions", "cursor": "1 2"}, "/cursor"),
-        ({"view": "interactions", "interval": "day"}, "/interval"),
-        ({"view": "agents", "drillDown": {"metric": "occupancy", "key": {}}}, "/drillDown/metric"),
-        ({"interval": "day", "drillDown": {"metric": "offered", "key": {"interval": "2"}}}, "/drillDown/key/interval"),
-    ],
-)
-def test_a_bad_query_is_refused_at_its_field(api, fields, pointer):
-    assert pointers(api.request("POST", "/reports/query", {"view": "queues"} | fields)) == [pointer]

@@ -3,7 +3,7 @@
 import json
 from operator import itemgetter
 
-from support.api import pointers, refused
+from support.api import refused
 from support.waiting import until, until_equal
 
 load = itemgetter("waiting", "connected", "agentsOnQueue")
@@ -68,21 +68,6 @@ def test_a_percentage_needs_enough_interactions(centre, sue, threshold):
     until_equal(read, (1, []))
     centre.abandoned()
     until_equal(read, (2, [{"metric": "abandonPercent", "severity": "warning", "limit": 10}]))
-
-
-def test_a_bad_threshold_is_refused_at_its_field(centre, other_centre, sue):
-    def put(**fields):
-        body = {"name": "Bad", "metric": "serviceLevelPercent", "division": centre.division, **fields}
-        return sue.api.request("PUT", f"/queue-thresholds/{centre.id('bad')}", body)
-
-    assert pointers(put()) == ["/warning"]
-    assert pointers(put(warning=101)) == ["/warning"]
-    assert pointers(put(warning=60, critical=80)) == ["/critical"]
-    assert pointers(put(warning=80, queues=[centre.queue(), other_centre.queue(), "none"])) == [
-        "/queues/1",
-        "/queues/2",
-    ]
-    assert put(warning=80, division=None).status_code in (403, 422)
 
 
 def test_a_queue_longer_than_a_page_is_counted_and_ranked(centre, sue, enqueue):

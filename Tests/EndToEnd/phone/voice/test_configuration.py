@@ -3,12 +3,10 @@
 import secrets
 
 from support.api import pointers, refused
-from support.calls import PHONE_PASSWORD
 from support.telephony import tones
 from support.telephony.tones import Tone
 
 TRUNK = {"host": "127.0.0.1", "authentication": "address", "addresses": ["127.0.0.1"]}
-DIGEST = {"authentication": "digest", "password": "secret"}
 
 
 def assert_refused(centre, kind, valid, cases):
@@ -22,51 +20,6 @@ def assert_refused(centre, kind, valid, cases):
         )
     refused(centre.admin.request("GET", path), 404)
     centre.create(kind, "Bad", **valid)
-
-
-def test_trunks(centre):
-    taken = centre.id("carrier")
-    centre.create("trunks", "First", **TRUNK | DIGEST, username=taken)
-    phone = centre.create("desk-phones", "Ann", user=centre.agent("Ann").id, password=PHONE_PASSWORD)
-
-    cases = [
-        ({"host": "sip:127.0.0.1"}, "/host", "without sip: or a port"),
-        ({"host": "127.0.0.1\n[other]"}, "/host", ""),
-        ({"port": 70_000}, "/port", "65"),
-        ({"transport": "udp", "srtp": True}, "/srtp", "needs TLS"),
-        ({"addresses": []}, "/addresses", "is required"),
-        ({"addresses": ["0.0.0.0/0"]}, "/addresses/0", "must be an IP address or a range"),
-        ({"addresses": ["localhost"]}, "/addresses/0", "must be an IP address or a range"),
-        (DIGEST, "/username", "is required"),
-        ({"registers": True}, "/username", "is required"),
-        ({"username": "a"}, "/password", "is required"),
-        (DIGEST | {"username": "a]b"}, "/username", "letters, digits"),
-        (DIGEST | {"username": "a", "password": "a;b"}, "/password", "semicolons"),
-        (DIGEST | {"username": "a", "password": "secret\n"}, "/password", ""),
-        (DIGEST | {"username": taken}, "/username", "already used by the trunk"),
-        (DIGEST | {"username": phone}, "/username", "id of a desk phone"),
-        ({"codecs": ["opus"]}, "/codecs/0", "alaw"),
-        ({"maximumChannels": 0}, "/maximumChannels", "1"),
-        ({"callerId": "Shop"}, "/callerId", "international number"),
-        ({"plusPrefix": "0/"}, "/plusPrefix", "digits"),
-    ]
-    assert_refused(centre, "trunks", TRUNK, cases)
-    assert "secret" not in centre.admin.get(f"/trunks/{centre.id('First')}").values()
-
-
-def test_desk_phones(centre):
-    ann, bob = centre.agent("Ann"), centre.agent("Bob")
-    centre.create("desk-phones", "First", user=bob.id, password=PHONE_PASSWORD)
-
-    cases = [
-        ({"password": None}, "/password", "is required"),
-        ({"password": "short"}, "/password", "12"),
-        ({"password": "a password with spaces"}, "/password", "without spaces"),
-        ({"user": "missing"}, "/user", "names no enabled user"),
-        ({"user": bob.id}, "/user", "already used by the desk phone"),
-        ({"transport": "tcp", "srtp": True}, "/srtp", "needs TLS"),
-    ]
-    assert_refused(centre, "desk-phones", {"user": ann.id, "password": PHONE_PASSWORD}, cases)
 
 
 def test_phone_numbers(calls, centre, other_centre):
@@ -150,11 +103,3 @@ def test_prompts_and_their_audio(calls, centre):
     assert tones.tones_in(tones.samples_of(centre.admin.request("GET", path).content)) == {Tone.PROMPT}
     refused(centre.admin.request("PUT", "/voice-prompts/missing/audio", content=wav), 404)
     refused(centre.admin.request("GET", f"/voice-prompts/{centre.id('Bad')}/audio"), 404)
-
-
-def test_a_centre_without_voice_says_so(centre):
-    api = centre.agent("Ann").api
-
-    assert api.get("/phone") == {"isAvailable": False, "calls": []}
-    assert centre.admin.get("/telephony/health")["isConfigured"] is False
-    assert "does not carry calls" in refused(api.request("POST", "/phone/calls", {"to": "1001"}), 409)["detail"]

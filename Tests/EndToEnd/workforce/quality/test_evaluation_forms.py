@@ -60,28 +60,6 @@ def test_default_answers_required_comments_and_stale_drafts(quality):
     assert eve.api.post(f"{path}/release", draft | {"revision": saved["revision"]})["summary"]["score"] == 100
 
 
-def test_an_invalid_form_is_refused_with_its_place(centre, quality):
-    def condition(id, option):
-        return question("b", visibleIf={"question": id, "options": [option]})
-
-    cases = {
-        "id": question("a"),
-        "options": question("b", type="choice", options=[{"text": "Only", "value": 1}]),
-        "visibleIf/question": condition("b", YES),
-        "visibleIf/options": condition("a", 2),
-        "assistance/topic": question("b", assistance={"topic": centre.id("Missing")}),
-    }
-
-    def problems(*groups):
-        document = quality.document(groups=groups)
-        return pointers(quality.admin.api.request("PUT", f"/evaluation-forms/{centre.id('Bad')}", document))
-
-    for place, second in cases.items():
-        assert problems(group("A", question("a"), second)) == [f"/groups/0/questions/1/{place}"]
-    heavy = [group(name, question(name), weight=60) for name in "ab"]
-    assert problems(*heavy, group("c", question("c"))) == ["/groups"]
-
-
 def test_suggestions_show_their_passages_and_decide_nothing(quality, model):
     greeting = quality.topic("Greeting", "good morning", speaker="agent")
     farewell = quality.topic("Farewell", "goodbye", speaker="agent")

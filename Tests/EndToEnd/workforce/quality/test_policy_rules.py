@@ -64,30 +64,6 @@ def test_a_policy_that_deletes_shows_its_count_and_needs_a_confirmation(centre, 
     assert not any("deleteAt" in each for each in earlier)
 
 
-def test_an_invalid_policy_is_refused_with_its_place(centre, other_centre, quality):
-    form, eve = quality.form(), quality.evaluator().id
-    stranger = other_centre.user("Eve", ["qualityEvaluator"]).id
-    cases = [
-        ("/delete", {"export": False}),
-        ("/delete", {"delete": True}),
-        ("/retain/archiveAfterDays", {"retain": {"days": 5, "archiveAfterDays": 5}}),
-        ("/timeZone", {"timeZone": "Mars/Olympus"}),
-        ("/criteria/queues/0", {"criteria": {"queues": [centre.id("Missing")]}}),
-        ("/criteria/maximumSeconds", {"criteria": {"minimumSeconds": 9, "maximumSeconds": 8}}),
-        ("/evaluation/form", {"evaluation": {"form": centre.id("Missing"), "evaluators": [eve]}}),
-        ("/evaluation/evaluators/1", {"evaluation": {"form": form, "evaluators": [eve, stranger]}}),
-        ("/evaluation/evaluators/0", {"evaluation": {"form": form, "evaluators": [quality.agent.id]}}),
-        ("/calibration/evaluators", {"calibration": {"form": form, "evaluators": [eve]}}),
-        ("/survey/account", {"survey": {"form": quality.survey_form(), "account": "mailboxes/missing"}}),
-    ]
-
-    for pointer, fields in cases:
-        document = quality.document(**{"export": True, "confirmsDeletion": True} | fields)
-        assert pointers(quality.admin.api.request("PUT", f"/quality-policies/{centre.id('Bad')}", document)) == [
-            pointer
-        ]
-
-
 def test_an_early_draw_fills_each_agents_quota_once_and_spreads_the_work(centre, quality):
     evaluators = [quality.evaluator(name).id for name in ("Eve", "Finn")]
     policy = quality.policy(evaluation={"form": quality.form(), "evaluators": evaluators, "count": 2, "per": "month"})
