@@ -79,5 +79,5 @@ test("only the agent's own equal message after the first attempt counts as an ec
 test("half a sentence for a colleague stays in the consult tab when the consult ends", () => {
   const work = { state: "active", segment: {}, data: { conversation: { mediaType: "chat" } } };
   assert.equal(composerKinds(work, { ...emptyDraft, kind: "consult", consult: "This customer is" }).kind, "consult");
-  assert.equal(composerKinds(work, { ...emptyDraft, kind: "consult" }).kind, "reply");
+  assert.equal(composerKinds(work, { ...emptyDraft, kind: "consult" }).kind, "note");
 });
