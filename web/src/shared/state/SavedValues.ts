@@ -21,11 +21,21 @@ export class SavedValues<T> {
     const values = new Map<string, T>();
     const names = attempt(() => Object.keys(localStorage)) ?? [];
     for (const key of names.flatMap((name) => (name.startsWith(this.prefix) ? [name.slice(this.prefix.length)] : []))) {
-      const envelope = attempt((): Envelope<T> | null => JSON.parse(localStorage.getItem(this.prefix + key) ?? ""));
+      const envelope = parse<T>(() => localStorage.getItem(this.prefix + key));
       if (envelope?.value && Date.now() - envelope.savedAt < maxAgeMs) values.set(key, envelope.value);
       else this.delete(key);
     }
     return values;
+  }
+
+  /** Reports each value that another tab writes, and returns the function that stops it. */
+  watch(onWrite: (key: string, value: T) => void): () => void {
+    const listener = ({ key, newValue }: StorageEvent) => {
+      const envelope = key?.startsWith(this.prefix) ? parse<T>(() => newValue) : undefined;
+      if (key && envelope?.value) onWrite(key.slice(this.prefix.length), envelope.value);
+    };
+    addEventListener("storage", listener);
+    return () => removeEventListener("storage", listener);
   }
 
   write(key: string, value: T): void {
@@ -36,6 +46,10 @@ export class SavedValues<T> {
   delete(key: string): void {
     attempt(() => localStorage.removeItem(this.prefix + key));
   }
+}
+
+function parse<T>(read: () => string | null): Envelope<T> | null | undefined {
+  return attempt((): Envelope<T> | null => JSON.parse(read() ?? ""));
 }
 
 function attempt<T>(use: () => T): T | undefined {

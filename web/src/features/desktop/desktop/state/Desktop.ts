@@ -78,6 +78,7 @@ export class Desktop {
     const subscriptions = [
       events.subscribe((frame) => this.receive(frame)),
       this.agent.data.subscribe(() => this.followAgent()),
+      this.drafts.start(),
     ];
     const poll = setInterval(() => this.poll(), pollMs);
     this.agent.start();

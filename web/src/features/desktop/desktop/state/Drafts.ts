@@ -12,6 +12,8 @@ import { t } from "../texts";
 export class Drafts {
   private readonly saved: SavedValues<Draft>;
   private readonly stores = new Map<string, Store<Draft>>();
+  /** Drafts that another tab has changed since this tab last used them. */
+  private readonly newer = new Map<string, Draft>();
 
   constructor(
     me: string,
@@ -23,6 +25,22 @@ export class Drafts {
     }
   }
 
+  /**
+   * Follows the user's other tabs, and returns the function that stops it. A tab takes over their changes only when it
+   * gets the focus or changes the draft itself, so that an idle tab does not also save them as a note or mail draft.
+   */
+  start(): () => void {
+    const stopWatching = this.saved.watch((conversation, draft) => this.newer.set(conversation, draft));
+    const adoptAll = () => {
+      for (const conversation of this.newer.keys()) this.adoptNewer(conversation);
+    };
+    addEventListener("focus", adoptAll);
+    return () => {
+      stopWatching();
+      removeEventListener("focus", adoptAll);
+    };
+  }
+
   of(conversation: string): Store<Draft> {
     const store = this.stores.get(conversation) ?? new Store(emptyDraft);
     this.stores.set(conversation, store);
@@ -30,6 +48,7 @@ export class Drafts {
   }
 
   update(conversation: string, change: Partial<Draft>): void {
+    this.adoptNewer(conversation);
     const store = this.of(conversation);
     store.set({ ...store.get(), ...change });
     this.saved.write(conversation, store.get());
@@ -37,12 +56,14 @@ export class Drafts {
 
   /** Adds text on a line of its own, and selects its tab. */
   append(conversation: string, kind: TextKind, text: string): void {
+    this.adoptNewer(conversation);
     if (text) this.update(conversation, { kind, [kind]: joinLines(this.of(conversation).get()[kind], text) });
   }
 
   discard(conversation: string): void {
     this.stores.get(conversation)?.set(emptyDraft);
     this.stores.delete(conversation);
+    this.newer.delete(conversation);
     this.saved.delete(conversation);
   }
 
@@ -57,6 +78,15 @@ export class Drafts {
       if (fileError) this.update(conversation, { fileError });
       else this.upload(conversation, file);
     }
+  }
+
+  private adoptNewer(conversation: string): void {
+    const draft = this.newer.get(conversation);
+    if (!draft) return;
+    this.newer.delete(conversation);
+    const store = this.of(conversation);
+    const { uploads, fileError } = store.get();
+    store.set({ ...emptyDraft, ...draft, uploads, fileError });
   }
 
   private async upload(conversation: string, file: File): Promise<void> {
