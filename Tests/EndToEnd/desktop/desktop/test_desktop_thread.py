@@ -213,3 +213,17 @@ def test_wrapping_up_keeps_a_note_that_is_not_saved_yet(open_desk, centre):
     expect(desk.ui.unsent).to_have_count(0)
     notes = desk.agent.api.get(f"/conversations/{conversation}/notes")["items"]
     assert [note["text"] for note in notes] == ["Call back on Monday"]
+
+
+def test_an_erasure_removes_the_thread_from_an_open_desktop(desk, centre):
+    _, conversation = desk.chat("My secret")
+    customer = centre.customer("Zoe Park")
+    centre.admin.put(f"/conversations/{conversation}/customer", {"customer": customer})
+    desk.ui.write("Internal note", "Her secret")
+    desk.ui.end()
+
+    centre.admin.delete(f"/customers/{customer}")
+
+    expect(desk.ui.details).to_contain_text("The customer's data was erased")
+    expect(desk.ui.log).to_contain_text("The conversation ended")
+    expect(desk.page.get_by_text("secret")).to_have_count(0)

@@ -74,6 +74,9 @@ export class LiveConversation {
       const hasNewCustomer =
         conversation.customerId !== this.data.conversation?.customerId ||
         conversation.customerUnverified !== this.data.conversation?.customerUnverified;
+      const isNewlyErased =
+        conversation.identification === "forgotten" && this.data.conversation?.identification !== "forgotten";
+      if (isNewlyErased && this.data.conversation) this.dropContent();
       this.update({ conversation, names, ...task, conversationError: undefined });
       if (!this.data.channel) this.reloadChannel();
       if (!this.data.spoken) this.reloadSpoken();
@@ -85,6 +88,12 @@ export class LiveConversation {
     },
     (conversationError) => this.update({ conversationError }),
   );
+
+  /** Reloads only add to the thread, so what an erasure has removed would otherwise stay on screen. */
+  private dropContent(): void {
+    this.update({ transcript: undefined, notes: [], spoken: [], summaries: undefined, channel: undefined });
+    this.reloadMessages();
+  }
 
   readonly reloadChannel = reloader(
     async () => {
