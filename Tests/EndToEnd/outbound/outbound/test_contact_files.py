@@ -175,6 +175,12 @@ def test_a_do_not_contact_file_has_expiries_and_reports_what_it_cannot_block(out
     assert expiries(outbound, id) == expected
 
 
+def test_an_invisible_character_inside_an_email_address_is_not_part_of_the_entry(outbound):
+    id, result = block(outbound, "Blocked", "Email\nan\u00adna@example.org\nben\u200b@example.org\n".encode())
+
+    assert (result["problems"], outbound.entries(id)) == ([], ["anna@example.org", "ben@example.org"])
+
+
 def test_a_customer_export_blocks_no_postcode_and_may_have_german_dates(outbound):
     content = b"Name;Telefon;PLZ;Expires\nA;030 1234567;01067;31.12.2099\nB;0170 1234567;10115;\n"
 

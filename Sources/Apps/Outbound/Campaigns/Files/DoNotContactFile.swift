@@ -65,7 +65,7 @@ struct DoNotContactFile {
         var problems: [String] = []
         var expiry: Date?
         var hasSkippedNumber = false
-        for (index, cell) in record.cells.map(CSVCell.unguarded).enumerated() where !cell.isEmpty {
+        for (index, cell) in record.cells.map(Self.visibleText).enumerated() where !cell.isEmpty {
             let found = addresses.count + problems.count
             // No heading hides an email address or an international number.
             let obeysHeading = isBelowHeader && columns[index].role != .addresses && !isUnmistakable(cell)
@@ -112,6 +112,15 @@ struct DoNotContactFile {
 
     private func isUnmistakable(_ cell: String) -> Bool {
         (cell.contains("@") || cell.hasPrefix("+")) && isAddress(cell)
+    }
+
+    /// Drops soft hyphens and other invisible marks of copied text: with one, an email address would block no one.
+    private static func visibleText(_ cell: String) -> String {
+        var text = CSVCell.unguarded(cell)
+        text.unicodeScalars.removeAll { scalar in
+            !scalar.isASCII && scalar.properties.generalCategory == .format && !scalar.properties.isJoinControl
+        }
+        return text
     }
 
     private static func isTextOrDate(_ cell: String) -> Bool {
