@@ -243,4 +243,4 @@ def test_the_widget_warns_of_an_unsent_message_before_the_visitor_ends_the_chat(
     widget.send("Hello")
     widget.composer.fill("My order is 42")
     widget.panel.get_by_role("button", name="End chat", exact=True).click()
-    expect(widget.panel.get_by_role("alertdialog")).to_contain_text("Your last message has not been sent.")
+    expect(widget.panel.get_by_role("alertdialog")).to_contain_text("What you were writing has not been sent.")

@@ -91,7 +91,7 @@ export const texts = {
   endWhileWaiting: "You will lose your place in the queue. To keep it, minimise the chat instead.",
   endInSelfService: "To continue later, minimise the chat instead.",
   endWhileConnected: "We will let the agent know that you have left.",
-  endWithUnsent: "Your last message has not been sent.",
+  endWithUnsent: "What you were writing has not been sent.",
   confirmEnd: "Yes, end chat",
   cancelEnd: "Keep chatting",
   thanks: "Thanks for chatting with us.",
