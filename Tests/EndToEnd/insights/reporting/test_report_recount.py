@@ -18,8 +18,8 @@ from support.waiting import until
 
 stack = own_stack(nodes=3, sample=True)
 
-# The whole morning by default. For a shorter one: DEMO='--interactions 200'.
-DEMO = os.environ.get("DEMO", "").split()
+# The morning of `make run`, which the quick build keeps up with. For a busier one: DEMO='--interactions 2000'.
+DEMO = os.environ.get("DEMO", "--interactions 400 --factor 20").split()
 # Seconds by which a server's time of a change can differ from the clients' clock.
 SLACK = 0.05
 
