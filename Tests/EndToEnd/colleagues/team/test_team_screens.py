@@ -124,6 +124,22 @@ def test_a_draft_and_unconfirmed_messages_survive_a_reload_and_arrive_once(centr
     expect(ann.texts).to_have_text(["One", "Two"])
 
 
+def test_two_tabs_share_a_draft_and_neither_keeps_it_once_it_is_sent(centre, people):
+    user, ben = colleagues(centre, "Ann Lee", "Ben Ito")
+    chat = TeamChat(user, ben)
+    first = TeamPage(people.signed_in(user, chat.page))
+    second = TeamPage(first.page.context.new_page())
+    second.page.goto(chat.page)
+    expect(second.composer).to_be_visible()
+
+    first.composer.fill("Lunch?")
+    expect(second.composer).to_have_value("Lunch?")
+    second.composer.press("Enter")
+
+    expect(first.composer).to_have_value("")
+    until_equal(lambda: chat.texts(ben), ["Lunch?"])
+
+
 def test_an_agent_asks_colleagues_beside_a_conversation(centre, people):
     customer = centre.chat("Is VAT refunded?")
     sue, ben = centre.user("Sue Park", ["supervisor"]), centre.user("Ben Ito", ["businessUser"])

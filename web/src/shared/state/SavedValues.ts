@@ -28,11 +28,10 @@ export class SavedValues<T> {
     return values;
   }
 
-  /** Reports each value that another tab writes, and returns the function that stops it. */
-  watch(onWrite: (key: string, value: T) => void): () => void {
+  /** Reports each value that another tab writes or deletes, and returns the function that stops it. */
+  watch(onChange: (key: string, value: T | undefined) => void): () => void {
     const listener = ({ key, newValue }: StorageEvent) => {
-      const envelope = key?.startsWith(this.prefix) ? parse<T>(() => newValue) : undefined;
-      if (key && envelope?.value) onWrite(key.slice(this.prefix.length), envelope.value);
+      if (key?.startsWith(this.prefix)) onChange(key.slice(this.prefix.length), parse<T>(() => newValue)?.value);
     };
     addEventListener("storage", listener);
     return () => removeEventListener("storage", listener);

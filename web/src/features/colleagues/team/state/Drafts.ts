@@ -34,6 +34,13 @@ export class Drafts {
     this.all = new Store<ReadonlyMap<string, Draft>>(new Map(drafts));
   }
 
+  /** Follows the user's other tabs, and returns the function that stops it. */
+  start(): () => void {
+    return this.saved.watch((key, saved = { text: "", files: [] }) =>
+      this.all.set(new Map(this.all.get()).set(key, { ...this.get(key), ...saved })),
+    );
+  }
+
   get(key: string): Draft {
     return this.all.get().get(key) ?? emptyDraft;
   }

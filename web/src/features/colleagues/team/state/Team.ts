@@ -45,9 +45,11 @@ export class Team {
       this.reload();
       this.reloadThreads();
     });
+    const stopDrafts = this.drafts.start();
     this.outbox.start();
     return () => {
       unsubscribe();
+      stopDrafts();
       this.outbox.stop();
       this.meeting.get()?.leave();
     };

@@ -30,7 +30,7 @@ export class Drafts {
    * gets the focus or changes the draft itself, so that an idle tab does not also save them as a note or mail draft.
    */
   start(): () => void {
-    const stopWatching = this.saved.watch((conversation, draft) => this.newer.set(conversation, draft));
+    const stopWatching = this.saved.watch((conversation, draft) => draft && this.newer.set(conversation, draft));
     const adoptAll = () => {
       for (const conversation of this.newer.keys()) this.adoptNewer(conversation);
     };
