@@ -5,12 +5,15 @@ import Testing
 @Suite struct ChildProcessTests {
     private let null = FileHandle(forUpdatingAtPath: "/dev/null")
 
+    /// Uses a file, because the children of other tests would inherit a pipe and keep it open.
     private func output(of command: [String], in context: ChildProcess.Context) async throws -> (Int32, String) {
-        let pipe = Pipe()
-        let child = try await ChildProcess.start(command, in: context, output: pipe.fileHandleForWriting.fileDescriptor)
-        try pipe.fileHandleForWriting.close()
-        let status = await child.wait()
-        return (status >> 8, String(decoding: try pipe.fileHandleForReading.readToEnd() ?? Data(), as: UTF8.self))
+        let url = FileManager.default.temporaryDirectory.appending(path: "tandem-child-\(UUID().uuidString)")
+        try Data().write(to: url)
+        defer { try? FileManager.default.removeItem(at: url) }
+        let file = try FileHandle(forWritingTo: url)
+        let status = try await ChildProcess.start(command, in: context, output: file.fileDescriptor).wait()
+        try file.close()
+        return (status >> 8, try String(contentsOf: url, encoding: .utf8))
     }
 
     @Test func `an isolated child has only its file and a fixed environment`() async throws {
