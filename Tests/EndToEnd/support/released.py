@@ -4,6 +4,8 @@ import contextlib
 import hashlib
 import json
 import os
+import shutil
+import signal
 import subprocess
 import time
 from collections.abc import Collection, Iterator
@@ -16,7 +18,7 @@ from support.backups import run_backup
 from support.nodes import Nodes
 from support.ports import reserve_fixed_port
 from support.postgres import Postgres
-from support.processes import ROOT, program
+from support.processes import ROOT, Child, program
 from support.stack import LINK_OFFSET, Stack
 from support.tokens import LIFETIME_SECONDS, sign_token
 from support.waiting import TIMEOUT_SECONDS
@@ -128,12 +130,31 @@ class ReleaseStack(FixedPortStack):
         self._advanced = 0 if restored else self.state.get("testClockSeconds", 0)
         super().__init__(self.state["port"], test_clock=self._advanced > 0)
 
-    def start(self) -> None:
+    def _unpack(self) -> None:
         selection = ["apps/secret.key", "backup"] if self.is_restored else []
         subprocess.run(["tar", "xf", self.release / "stored.tar.xz", *selection], cwd=self.directory, check=True)
         if not self.is_restored:
             with Postgres() as postgres:
                 postgres.convert_dump(self.directory / "applications.sql", self.directory / "apps/postgres/data")
+
+    @contextlib.contextmanager
+    def at_released_floor(self) -> Iterator[None]:
+        """Starts again from the release's data without `tandemctl dev`, which raises the version floor."""
+        self._dev.stop(signal.SIGTERM, signal.SIGINT)
+        for folder in ("data", "apps"):
+            shutil.rmtree(self.directory / folder)
+        self._unpack()
+        with contextlib.ExitStack() as children:
+            with self.clock():
+                for name, executable in (("n1", "tandem-node"), ("apps", "tandem-apps")):
+                    command = [program(executable), "--config", self.directory / f"{name}.yaml"]
+                    child = Child(command + ["--test-clock"] * self.has_test_clock, self.directory / f"{name}.log")
+                    children.callback(child.stop, signal.SIGKILL)
+            self.wait_until_ready()
+            yield
+
+    def start(self) -> None:
+        self._unpack()
         self.clock_offset = int(self._start_time - time.time())
         with self.clock():
             super().start()

@@ -127,8 +127,16 @@ def test_the_releases_backup_does_not_bring_back_a_contact_that_was_erased_after
         assert numbers_on(stack, "shop-customers") == others
 
 
+@contextlib.contextmanager
+def centre_at_floor_2():
+    with ReleaseStack(RELEASE) as stack, stack.at_released_floor(), Centre(stack, STATE["flow"]["origin"]) as centre:
+        assert stack.admin.get("/cluster/version-floor")["floor"] == 2
+        yield centre
+
+
 def test_at_floor_2_an_erasure_is_not_done_while_the_index_has_missed_an_address():
-    with ReleaseStack(RELEASE) as stack, Centre(stack, STATE["flow"]["origin"]) as centre:
+    with centre_at_floor_2() as centre:
+        stack = centre.stack
         forwarded, direct, kept = numbers = [new_number() for _ in range(3)]
         contacts = Outbound(centre).contact_list(numbers)
         ann, ben = centre.customer("Ann"), centre.customer("Ben")
@@ -155,7 +163,8 @@ def test_at_floor_2_an_erasure_is_not_done_while_the_index_has_missed_an_address
 
 
 def test_at_floor_2_claims_outside_the_widget_are_unverified_and_stay_so():
-    with ReleaseStack(RELEASE) as stack, Centre(stack, STATE["flow"]["origin"]) as centre:
+    with centre_at_floor_2() as centre:
+        stack = centre.stack
         admin, phone = stack.admin, new_number()
         zoe = admin.post("/customers", {"name": "Zoe", "phones": [phone], "divisions": ["shop"]})["id"]
         until(lambda: admin.get("/customers", phone=phone)["items"], "the number to be known")
