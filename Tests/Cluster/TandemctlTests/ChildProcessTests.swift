@@ -30,7 +30,7 @@ import Testing
 
     @Test func `a signal right after the start is not lost`() async throws {
         let child = try await ChildProcess.start(
-            ["sleep", "30"], in: .inherited, output: #require(null).fileDescriptor)
+            ["sleep", "900"], in: .inherited, output: #require(null).fileDescriptor)
         child.send(SIGTERM, toGroup: true)
         #expect(await child.wait() == SIGTERM)
         #expect(child.status == SIGTERM)
@@ -38,7 +38,7 @@ import Testing
 
     @Test func `cancelling a run interrupts the child`() async throws {
         let file = try #require(null).fileDescriptor
-        let run = Task { await ChildProcess.run(["/bin/sleep", "30"], inheriting: file, output: file) }
+        let run = Task { await ChildProcess.run(["/bin/sleep", "900"], inheriting: file, output: file) }
         try await Task.sleep(for: .milliseconds(50))
         run.cancel()
         #expect([SIGINT, -1].contains(await run.value))
