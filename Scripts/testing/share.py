@@ -16,7 +16,13 @@ CHANGED_LIMIT = 60
 # An area's tests cover the folders of the same name in Sources/Apps and web/src/features, and these.
 OTHER_SOURCES = {
     "cluster": ["Sources/Base", "Sources/Domain", "Sources/Lab", "Sources/Node", "Sources/Platform"],
-    "core": ["Sources/Apps/Libraries", "Sources/Apps/tandem-apps", "web/src/app", "web/src/shared"],
+    "core": [
+        "Sources/Apps/Assembly",
+        "Sources/Apps/Libraries",
+        "Sources/Apps/tandem-apps",
+        "web/src/app",
+        "web/src/shared",
+    ],
     "tools": ["Sources/Client"],
     "website": ["web/src/site"],
 }
