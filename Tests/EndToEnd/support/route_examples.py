@@ -162,7 +162,9 @@ class Examples:
 
     def _assisted_chat(self):
         """Returns an ended chat that has a summary, and the id of a suggestion in it."""
-        centre, chat = self.centre, self.centre.chat("What is the baggage allowance?", coBrowse={})
+        centre = self.centre
+        # The deployment's second chat stays connected for the whole module, however slow the machine is.
+        chat = centre.chat("What is the baggage allowance?", coBrowse={}, idleSeconds=86_400)
         centre.create("copilots", "Copilot", division=centre.division, queues=[chat.queue], knowledgeBases=[self.base])
         [suggestion] = chat.agent.api.post(f"{chat.path}/suggestions", {})["items"]
         chat.agent.api.post(f"{chat.path}/end")
