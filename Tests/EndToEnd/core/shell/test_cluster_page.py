@@ -21,7 +21,10 @@ def test_it_shows_the_nodes_the_shards_and_an_empty_plan(centre, people):
 
 
 def test_a_drained_node_gets_shards_back_and_a_lost_one_is_shown(browser, site):
-    with Stack(nodes=4) as stack, Centre(stack, site.origin) as centre, People(browser, stack.url, site) as people:
+    stack = Stack(nodes=4)
+    # With few shards, the rebalance ends before it can be stopped.
+    stack.shards = 64
+    with stack, Centre(stack, site.origin) as centre, People(browser, stack.url, site) as people:
         page = people.signed_in(centre.user("Ada Novak", ["admin"]), "/admin/cluster")
         node, start = page.get_by_role("row", name="n3"), page.get_by_role("button", name="Start", exact=True)
         replicas = node.get_by_role("cell").nth(5)
