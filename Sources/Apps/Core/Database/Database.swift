@@ -17,11 +17,20 @@ package final class Database: SQLExecutor {
     private static let retryLimit = Duration.seconds(60)
     private static let recoveryPeriod = Duration.seconds(4)
 
-    private struct State {
-        var idle: [Connection]
-        var waiting: [(since: ContinuousClock.Instant, caller: CheckedContinuation<Connection, any Error>)] = []
+    private struct Waiter {
+        let since: ContinuousClock.Instant
+        let turn: ContinuousClock.Instant
+        let caller: CheckedContinuation<Connection, any Error>
     }
 
+    private struct State {
+        var idle: [Connection]
+        /// In the order of their turns.
+        var waiting: [Waiter] = []
+    }
+
+    /// For this long, later callers get a connection before this task. After that it cannot be overtaken.
+    @TaskLocal package static var yieldTime = Duration.zero
     @TaskLocal private static var enclosing: Transaction?
 
     package let url: String
@@ -141,7 +150,9 @@ package final class Database: SQLExecutor {
                 if let connection = state.idle.popLast() {
                     continuation.resume(returning: connection)
                 } else if state.waiting.count < Self.waitingLimit {
-                    state.waiting.append((.now, continuation))
+                    let waiter = Waiter(since: .now, turn: .now + Self.yieldTime, caller: continuation)
+                    let ahead = state.waiting.lastIndex { $0.turn <= waiter.turn }
+                    state.waiting.insert(waiter, at: ahead.map { $0 + 1 } ?? 0)
                 } else {
                     continuation.resume(throwing: DatabaseError.unavailable("too many requests are waiting"))
                 }
@@ -154,8 +165,8 @@ package final class Database: SQLExecutor {
             // Otherwise each waiting caller would sit through its own timeout, one pool's worth at a time.
             let cutoff = ContinuousClock.now - (isResponding ? Self.longWait : .zero)
             let waiting = state.withLock { state in
-                let overdue = state.waiting.prefix { $0.since <= cutoff }.map(\.caller)
-                state.waiting.removeFirst(overdue.count)
+                let overdue = state.waiting.filter { $0.since <= cutoff }.map(\.caller)
+                state.waiting.removeAll { $0.since <= cutoff }
                 return overdue
             }
             for caller in waiting { caller.resume(throwing: DatabaseError.unavailable(reason)) }
