@@ -37,6 +37,42 @@ extension TandemClient {
             ["activity", "queues"], query: ["queue": queue, "mediaType": mediaType?.rawValue, "from": from])
     }
 
+    /// Returns what has changed, or nil until the cluster is at version floor 3.
+    /// - Parameter position: the `next` of the previous result.
+    public func activityChanges(after position: String?) async throws -> ActivityChanges? {
+        do {
+            return try await get(["activity", "changes"], query: ["after": position], as: ActivityChanges.self)
+        } catch let error as TandemError where error.status == 404 || error.status == 422 {
+            return nil
+        }
+    }
+
+    /// Returns what these agents are doing now, without those who do not exist.
+    public func agentActivity(ids: [String]) async throws -> [AgentActivity] {
+        var agents: [AgentActivity] = []
+        for part in Self.idLists(ids) {
+            agents += try await get(["activity", "agents"], query: ["ids": part], as: AgentPage.self).items
+        }
+        return agents
+    }
+
+    /// Returns the load of these queues, or of all for nil, in one list for each request that it takes.
+    public func queueActivity(ids: [String]?, mediaType: MediaType?, from: String?) async throws -> [QueueActivityList]
+    {
+        var lists: [QueueActivityList] = []
+        for part in ids.map(Self.idLists) ?? [nil] {
+            lists.append(
+                try await get(
+                    ["activity", "queues"], query: ["ids": part, "mediaType": mediaType?.rawValue, "from": from]))
+        }
+        return lists
+    }
+
+    private static func idLists(_ ids: [String]) -> [String?] {
+        let perRequest = 100
+        return stride(from: 0, to: ids.count, by: perRequest).map { list(Array(ids[$0...].prefix(perRequest))) }
+    }
+
     /// Returns the open interactions in one state, by default those that wait.
     public func interactionActivity(
         queue: String? = nil, mediaType: MediaType? = nil, state: ConversationState? = nil, limit: Int? = nil

@@ -159,7 +159,8 @@ public struct CentreState: Entity, Equatable {
     }
 
     /// Returns the latest state of each document that was written or removed after a version, in order of version.
-    func changes(after since: UInt64) -> [CentreChange] {
+    public func changes(after since: UInt64) -> [CentreChange] {
+        guard since < version else { return [] }
         var all: [CentreChange] = []
         func add<ID, Document>(_ documents: [ID: Versioned<Document>], _ what: (ID, Document) -> CentreChange.What) {
             for (id, stored) in documents where stored.version > since {

@@ -141,7 +141,8 @@ import Testing
                 ("statistics/continuity", .continuityReport), ("cluster/shards", .shards),
                 ("cluster/health", .clusterHealth), ("activity/queues", .queueActivity),
                 ("activity/agents", .agentActivity), ("activity/interactions", .interactionActivity),
-                ("agents", .page(.agentView)), ("queues", .page(.queueView)), ("skills", .page(.skillView)),
+                ("activity/changes", .activityChanges), ("agents", .page(.agentView)), ("queues", .page(.queueView)),
+                ("skills", .page(.skillView)),
             ]
             for (path, schema) in shapes {
                 let answer = try await centre.admin.send("GET", "/api/v1/\(path)")

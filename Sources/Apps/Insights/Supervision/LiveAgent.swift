@@ -21,19 +21,17 @@ struct LiveAgent: APIModel {
     let presence: String
     let routingStatus: String
     let inHand: [LiveWork]
-    var statusSince: Date?
-
-    var status: String { StatusTimes.status(presence: presence, routingStatus: routingStatus) }
+    let statusSince: Date?
 }
 
 extension LiveAgent {
     /// Leaves out memberships and work in other queues than the visible ones.
-    init(_ agent: AgentActivity, visibleQueues: Set<String>) {
+    init(_ agent: AgentActivity, since: Date?, visibleQueues: Set<String>) {
         self.init(
             id: agent.id, name: agent.name, queues: agent.queues.filter(visibleQueues.contains),
             presence: agent.presence.rawValue, routingStatus: agent.routingStatus.rawValue,
             inHand: agent.inHand.filter { visibleQueues.contains($0.queue) }.map {
                 LiveWork(conversation: $0.conversation, mediaType: $0.mediaType, state: $0.state)
-            })
+            }, statusSince: since)
     }
 }

@@ -30,7 +30,7 @@ struct LiveQueue: APIModel {
     let division: String
     let waiting: Int
     let connected: Int
-    let longestWaitSeconds: Double
+    var longestWaitSeconds: Double
     let complete: Bool
     let statistics: LiveStatistics
     var agentsOnQueue: Int?
@@ -38,7 +38,7 @@ struct LiveQueue: APIModel {
     var breaches: [ThresholdBreach]?
 
     func staffed(from agents: AgentReading, for viewer: Principal) -> LiveQueue {
-        let counts = agents.staffing(of: id, for: viewer)
+        let counts = agents.missing == 0 ? agents.staffing(of: id, for: viewer) : nil
         var queue = self
         queue.agentsOnQueue = counts?.onQueue
         queue.staffing = counts?.byStatus.sorted { $0.key < $1.key }.map { LiveStaffing(status: $0, count: $1) }

@@ -13,12 +13,15 @@ struct StatusTimes: FeedConsumer {
     let name = "supervision"
     let batchInterval = Duration.seconds(1)
 
-    /// Returns the routing status of an agent on queue, and the presence of any other.
-    static func status(presence: String, routingStatus: String) -> String {
-        routingStatus == "offQueue" ? presence : routingStatus
+    /// Returns when the agents' present statuses began, as far as that is known.
+    static func starts(of agents: [AgentActivity], in database: Database) async throws -> [String: Date] {
+        guard !agents.isEmpty else { return [:] }
+        let times = try await read(agents.map(\.id), in: database)
+        // The feed can lag behind the cluster, and the start of an earlier status would be wrong.
+        return agents.reduce(into: [:]) { if times[$1.id]?.status == $1.status { $0[$1.id] = times[$1.id]?.since } }
     }
 
-    static func read(
+    private static func read(
         _ agents: [String], in database: some SQLExecutor
     ) async throws -> [String: (status: String, since: Date)] {
         try await database.query("SELECT * FROM agent_status_times WHERE agent = ANY(\(agents))").reduce(into: [:]) {
@@ -40,7 +43,7 @@ struct StatusTimes: FeedConsumer {
         for (agent, events) in changes {
             for event in events {
                 let change = try event.data(as: Change.self)
-                let status = Self.status(presence: change.presence, routingStatus: change.routingStatus)
+                let status = AgentActivity.status(presence: change.presence, routingStatus: change.routingStatus)
                 if times[agent]?.status != status { times[agent] = (status, event.time) }
             }
         }

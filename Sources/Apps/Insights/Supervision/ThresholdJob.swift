@@ -68,7 +68,7 @@ struct ThresholdJob: Sendable {
 
     /// Returns the queues' figures for each media type that a threshold names.
     private func readQueues(for thresholds: [QueueThreshold]) async throws -> [String?: [LiveQueue]] {
-        let reader = CentreActivity.reader
+        let reader = SharedActivity.reader
         let ofStaffing = thresholds.filter { $0.metric == .agentsOnQueue }
         let whole = ofStaffing.isEmpty ? nil : try await activity.agents(for: reader)
         var queues: [String?: [LiveQueue]] = [:]

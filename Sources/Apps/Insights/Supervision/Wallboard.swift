@@ -1,28 +1,28 @@
 import AppCore
 import Foundation
 import JSONDocuments
+import TandemSDK
 
 /// The queues and agents of a user's divisions at one moment.
 struct Wallboard: APIModel {
     static let rules = [
         "agentCount": FieldRule(note: "Includes the agents beyond agentLimit."),
+        "agentMatches": FieldRule(note: "Those of agentCount who pass the filters. Absent if agentLimit is 0."),
         "agentsOnQueue": FieldRule(note: "Those of agentCount who are on queue and responding."),
         "degraded": FieldRule(note: "The database is unavailable, so thresholds and status times are missing."),
     ]
-    private static let usualAgentLimit = 2_000
     /// The roles that the cluster requires for its activity routes.
     private static let readers: [ClusterRole] = [.admin, .supervisor, .integration, .reporting]
-    private static let query: [Schema.Field] = [
-        .optional("queue", .identifier, "Only this queue and its members."),
-        .optional("mediaType", QueueThreshold.mediaTypes),
-        .optional("from", .time, "The statistics start with this time's half-hour. By default 30 minutes ago."),
-        .optional(
-            "agentLimit", .integer(0...100_000), standard: .integer(Int64(usualAgentLimit)),
-            "The most agents to list, by id. The counts always cover all."),
-    ]
+    private static let query: [Schema.Field] =
+        [
+            .optional("queue", .identifier, "Only this queue and its members."),
+            .optional("mediaType", QueueThreshold.mediaTypes),
+            .optional("from", .time, "The statistics start with this time's half-hour. By default 30 minutes ago."),
+        ] + AgentSelection.query
 
     var queues: [LiveQueue]
-    var agents: [LiveAgent]
+    var agents: [LiveAgent] = []
+    var agentMatches: Int?
     let agentCount: Int
     let agentsOnQueue: Int?
     let asOf: Date
@@ -32,11 +32,10 @@ struct Wallboard: APIModel {
         Route(.get, "/wallboard", "Read the queues and agents now", access: .permission(.readLive), query: query) {
             (call: Call, user: Principal) -> Wallboard in
             var board = try await read(call.query, from: activity, for: user, call.services)
-            do {
-                try await board.addStoredData(store, mediaType: call.query["mediaType"], call.services)
-            } catch  where Problem(error).status >= 503 {
-                board.degraded = true
+            let stored = try await board.unlessDegraded {
+                try await store.readableDocuments(in: call.services.database)
             }
+            if let stored { board.addBreaches(of: stored.map(\.document), mediaType: call.query["mediaType"]) }
             return board
         }
     }
@@ -55,31 +54,45 @@ struct Wallboard: APIModel {
         let visible = Set((try await ofAllMedia ?? queues).filter { user.sees(clusterDivision: $0.division) }.map(\.id))
         if let named, !visible.contains(named) { throw Problem.notFound("queue '\(named)'") }
         let reading = try await pendingAgents
-        let agents = reading.agents.filter {
-            user.sees(clusterDivision: $0.division) && named.map($0.queues.contains) ?? true
-        }
-        let limit = query["agentLimit"].flatMap { Int($0) } ?? usualAgentLimit
-        return Wallboard(
+        let staffing = reading.staffing(of: named, for: user)
+        var board = Wallboard(
             queues: queues.filter { visible.contains($0.id) && $0.id == named ?? $0.id }
                 .map { $0.staffed(from: reading, for: user) },
-            agents: agents.prefix(limit).map { LiveAgent($0, visibleQueues: visible) },
-            agentCount: agents.count + reading.missing,
-            agentsOnQueue: reading.missing == 0 ? agents.count(where: \.takesOffers) : nil, asOf: services.now)
+            agentCount: staffing.total + reading.missing, agentsOnQueue: reading.missing == 0 ? staffing.onQueue : nil,
+            asOf: services.now)
+        let selection = AgentSelection(query)
+        guard selection.limit > 0 else { return board }
+        let matches = reading.agents.values.filter { selection.includes($0, for: user) }
+        var listed = selection.first(
+            of: matches, starts: selection.needsTimes ? try await board.starts(of: matches, services) : [:])
+        let unlisted = matches.count - listed.count + reading.missing
+        if !reading.hasCurrentWork {
+            listed = try await activity.withCurrentWork(listed).filter { selection.includes($0, for: user) }
+        }
+        let starts = try await board.starts(of: listed, services)
+        board.agents = listed.map { LiveAgent($0, since: starts[$0.id], visibleQueues: visible) }
+        board.agentMatches = listed.count + unlisted
+        return board
     }
 
-    private mutating func addStoredData(
-        _ store: ConfigurationStore<QueueThreshold>, mediaType: String?, _ services: Services
-    ) async throws {
-        let thresholds = try await store.readableDocuments(in: services.database).map(\.document)
-            .filter { $0.mediaType == nil || $0.mediaType == mediaType }
+    private mutating func addBreaches(of thresholds: [QueueThreshold], mediaType: String?) {
+        let thresholds = thresholds.filter { $0.mediaType == nil || $0.mediaType == mediaType }
         for (index, queue) in queues.enumerated() {
             queues[index].breaches = thresholds.filter { $0.covers(queue) }.compactMap { $0.breach(by: queue) }
         }
-        guard !agents.isEmpty else { return }
-        let times = try await StatusTimes.read(agents.map(\.id), in: services.database)
-        // The feed can lag behind the cluster, and the start of an earlier status would be wrong.
-        for (index, agent) in agents.enumerated() where times[agent.id]?.status == agent.status {
-            agents[index].statusSince = times[agent.id]?.since
+    }
+
+    private mutating func starts(of agents: [AgentActivity], _ services: Services) async throws -> [String: Date] {
+        try await unlessDegraded { try await StatusTimes.starts(of: agents, in: services.database) } ?? [:]
+    }
+
+    /// Reads from the database, or returns nil once that has proved unavailable.
+    private mutating func unlessDegraded<Value>(_ read: () async throws -> Value) async throws -> Value? {
+        do {
+            return degraded ? nil : try await read()
+        } catch  where Problem(error).status >= 503 {
+            degraded = true
+            return nil
         }
     }
 }

@@ -17,14 +17,15 @@ enum ActivityRoutes {
         note: "waiting, the default, includes ringing offers. connected includes held and parked interactions.")
 
     static let routes: [Route] = [
+        ActivityChangesRoute.route,
         Route(
             method: "GET", template: "\(Route.base)/activity/queues",
             summary: "Read the load and recent statistics of queues",
-            roles: .everyReader, query: [queueFilter, mediaFilter, periodStart],
+            roles: .everyReader, query: [queueFilter, mediaFilter, periodStart, .ids(of: "queues")],
             answers: [.init(status: 200, note: "The queues, by id.", schema: .queueActivity)], handler: queueActivity),
         Route(
             method: "GET", template: "\(Route.base)/activity/agents", summary: "Read the status and work of agents",
-            roles: .everyReader, query: [queueFilter, .cursor],
+            roles: .everyReader, query: [queueFilter, .ids(of: "agents"), .cursor],
             answers: [.init(status: 200, note: "Up to \(agentsPerPage) agents, by id.", schema: .agentActivity)],
             handler: agentActivity
         ).offLoop,
@@ -50,7 +51,10 @@ enum ActivityRoutes {
 
     private static func queueActivity(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let media = request.query["mediaType"].flatMap { MediaType(name: $0) }
-        let queues = try queues(request, try await services.centre()).filter { media.map($0.value.takes) ?? true }
+        let ids = request.ids
+        let queues = try queues(request, try await services.centre()).filter { id, queue in
+            media.map(queue.takes) ?? true && ids?.contains(id.key) ?? true
+        }
         let now = services.now
         let from = try request.time("from") ?? now + HalfHour.length * -1
         var report = StatisticsReport(ofQueuesFrom: from, to: now, byMedia: media != nil)
@@ -75,11 +79,14 @@ enum ActivityRoutes {
         let (centre, principal) = (try await services.centre(), request.principal)
         let selected = try queues(request, centre)
         let visible = Set(centre.queues.filter { principal.sees(division: $0.value.document.division) }.keys)
-        let candidates =
+        let ids = request.ids
+        let candidates: [AgentID] =
             request.query["queue"] == nil
-            ? Array(centre.agents.keys) : selected.keys.flatMap { centre.members[$0]?.document.map(\.agent) ?? [] }
-        let agents = candidates.filter {
-            centre.agents[$0].map { principal.sees(division: $0.document.division) } == true
+            ? ids?.map { AgentID($0) } ?? Array(centre.agents.keys)
+            : selected.keys.flatMap { centre.members[$0]?.document.map(\.agent) ?? [] }
+        let agents = candidates.filter { id in
+            ids?.contains(id.key) != false
+                && centre.agents[id].map { principal.sees(division: $0.document.division) } == true
         }
         let page = Paging(request, standardLimit: agentsPerPage).select(agents.map(\.key).sorted())
         let views = try await StatisticsReport.each(page.ids.map { AgentID($0) }) { try await services.live($0) }

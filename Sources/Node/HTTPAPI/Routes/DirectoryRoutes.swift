@@ -37,12 +37,8 @@ enum DirectoryRoutes {
         let queues = centre.queues.filter {
             own.contains($0.key) && (principal.agent == id || principal.sees(division: $0.value.document.division))
         }
-        let items = try await read(byName(queues, name: \.name, key: \.key)) { id, queue -> JSONValue in
-            [
-                "id": .text(id.key), "name": .text(queue.name),
-                "mediaTypes": .list(queue.media.map { .text($0.description) }),
-                "waiting": try await waiting(in: id, services),
-            ]
+        let items = try await read(byName(queues, name: \.name, key: \.key)) {
+            try await summary(of: $0, $1, services)
         }
         return APIAnswer(200, ["items": .list(items)])
     }
@@ -83,6 +79,16 @@ enum DirectoryRoutes {
                 "queues": .list(queueItems), "agents": .list(Array(ranked.prefix(limit))),
                 "more": .flag(max(queues.count, agents.count) > limit),
             ])
+    }
+
+    static func summary(
+        of id: QueueID, _ queue: QueueSettings, members: [AgentID]? = nil, _ services: APIServices
+    ) async throws -> JSONValue {
+        .fields([
+            "id": .text(id.key), "name": .text(queue.name),
+            "mediaTypes": .list(queue.media.map { .text($0.description) }),
+            "waiting": try await waiting(in: id, services), "members": members.map { .list($0.map { .text($0.key) }) },
+        ])
     }
 
     private static func waiting(in queue: QueueID, _ services: APIServices) async throws -> JSONValue {

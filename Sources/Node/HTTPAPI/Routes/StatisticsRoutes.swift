@@ -21,7 +21,7 @@ enum StatisticsRoutes {
                 .init(
                     name: "limit", schema: .integer(1...Int64(StatisticsReport.agentLimit)),
                     note: "With groupBy=agent: the agents of one page. Required if there are more than its maximum."),
-                .cursor,
+                .cursor, .ids(of: "agents of groupBy=agent"),
             ],
             queryRule: .init(
                 names: ["agent", "groupBy"], note: "agent needs groupBy with agent.",

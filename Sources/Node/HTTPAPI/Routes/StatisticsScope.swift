@@ -29,7 +29,8 @@ struct StatisticsScope {
     /// members of the named queue.
     func agents() async throws -> [AgentID] {
         let (named, limit) = (request.query["agent"].map { AgentID($0) }, StatisticsReport.agentLimit)
-        let candidates = named.map { [$0] } ?? centre.agents.keys.sorted()
+        let listed = request.ids
+        let candidates: [AgentID] = named.map { [$0] } ?? listed?.map { AgentID($0) } ?? centre.agents.keys.sorted()
         var ids = candidates.filter { id in centre.agents[id].map { sees($0.document.division) } ?? false }
         if ids.count > limit, let queue = request.query["queue"] {
             let members = Set(centre.members[QueueID(queue)]?.document.map(\.agent) ?? [])
@@ -39,7 +40,8 @@ struct StatisticsScope {
             throw Problem.invalidQuery(
                 "groupBy", "would ask \(ids.count) agents, more than \(limit): name a queue or an agent, or set limit")
         }
-        let deleted = try await StatisticsReport.each(recent(centre.deletedAgents, only: named)) { [services] id in
+        let deletions = centre.deletedAgents.filter { listed?.contains($0.key.key) ?? true }
+        let deleted = try await StatisticsReport.each(recent(deletions, only: named)) { [services] id in
             try await services.live(id)?.settings
         }
         for case (let id, let settings?) in deleted where sees(settings.knowsDivision ? settings.division : nil) {

@@ -33,6 +33,23 @@ extension Schema {
             ] + fields)
     }
 
+    private static let changedQueue = Schema.object(
+        "ChangedQueue",
+        [
+            .required("id", .identifier), .required("name", anyText), .required("mediaTypes", .list(anyText)),
+            .required("waiting", count, "The length of the waiting list, without ringing offers."),
+            .optional("members", .list(anyText, 0...20_000, unique: nil), "Absent if they are the same as before."),
+        ])
+
+    package static let activityChanges = Schema.object(
+        "ActivityChanges",
+        [
+            .required("reset", .flag, "If true, queues lists all queues, and any agent may have changed."),
+            .required("queues", .list(changedQueue), "Those with an event, other settings or other members."),
+            .required("removedQueues", .list(anyText)),
+            .required("agents", .list(anyText), "Those with another status or document, and deleted ones."),
+            .required("next", anyText), .required("asOf", .time),
+        ])
     package static let queueActivity = Schema.object(
         "QueueActivityList", [.required("items", .list(queueLoad)), .required("asOf", .time)])
     package static let agentActivity = activityList(

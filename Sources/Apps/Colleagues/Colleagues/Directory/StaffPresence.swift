@@ -10,7 +10,7 @@ struct StaffPresence: Sendable {
 
     private struct Live: Sendable {
         let phones: PhoneActivity
-        let agents: [String: Presence]
+        let agents: [String: AgentActivity]
     }
 
     /// A user is online for this long after the web app's last report.
@@ -34,10 +34,8 @@ struct StaffPresence: Sendable {
         guard !users.isEmpty else { return [:] }
         let live = try await live.value(for: true, now: services.now) {
             try await reads.value(for: true) {
-                async let agents = try? cluster.agentActivity()
-                return await Live(
-                    phones: Calls.activity(services),
-                    agents: Dictionary((agents?.items ?? []).map { ($0.id, $0.presence) }) { first, _ in first })
+                async let agents = try? services.activity.agents()
+                return await Live(phones: Calls.activity(services), agents: agents?.agents ?? [:])
             }
         }
         let reports = try await StaffStatusStore(services: services).reports(of: users)
@@ -49,7 +47,7 @@ struct StaffPresence: Sendable {
                 || report?.seenAt ?? .distantPast > services.now - Self.onlineSeconds
             let chosen = report?.status ?? .available
             let presence: ColleaguePresence =
-                switch live.agents[user] ?? .offline {
+                switch live.agents[user]?.presence ?? .offline {
                 case _ where live.phones.onCall.contains(user): .onCall
                 case _ where plan.handling(of: user).doNotDisturb: .doNotDisturb
                 case .offline: isOnline ? chosen : .offline

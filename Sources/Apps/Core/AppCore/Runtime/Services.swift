@@ -17,6 +17,7 @@ package final class Services: Sendable {
     package let database: Database
     package let files: any FileStore
     package let cluster: ClusterGateway
+    package let activity: SharedActivity
     package let signer: Signer
     package let secrets: SecretBox
     package let outbound: OutboundClient
@@ -56,6 +57,7 @@ package final class Services: Sendable {
         failures = FailureLog(logger: logger)
         files = try Self.mainStore(settings.files, database)
         cluster = try ClusterGateway(settings, clock: clock, logger: logger)
+        activity = SharedActivity(cluster, failures: failures)
         signer = try Signer(keyFile: settings.keys.secret)
         secrets = SecretBox(signer: signer)
         outbound = OutboundClient(policy: AddressPolicy(allowing: settings.outbound.allowedNetworks))

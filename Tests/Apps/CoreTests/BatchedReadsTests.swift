@@ -1,4 +1,4 @@
-import Supervision
+import AppCore
 import Testing
 
 struct BatchedReadsTests {
