@@ -8,6 +8,7 @@ from support.backups import back_up, roll_back, run_backup
 from support.channels import ChannelAgent
 from support.feed import sql, wait_for_consumers
 from support.fixtures import own_stack
+from support.flow_runs import CONCEALED, publish_flow, step
 from support.held_jobs import held_jobs
 from support.notifications import signing_mailbox
 from support.providers.smpp import Smsc
@@ -98,6 +99,32 @@ def test_a_repeated_sms_is_dropped_after_a_late_bind_and_a_reply_that_it_cannot_
 
         smsc.write(zoe, "My parcel is late")
         expect_received(agent, "Hello", "My parcel is late")
+
+
+def test_a_repeated_secret_stays_masked_and_a_new_message_stays_readable(stack, centre, tmp_path):
+    def texts():
+        return [text for sender, text in centre.transcript(conversation) if sender == "customer"]
+
+    queue = centre.queue()
+    question = step("pin", "ask", text="Your PIN?", saveAs="pin", sensitive=True, invalid="agent")
+    flow = publish_flow(centre, question, step("agent", "transfer", queue=queue))
+    with Smsc(centre) as smsc:
+        agent, zoe = ChannelAgent(centre, queue), smsc.new_customer()
+        smsc.connect(queue, {"flow": flow})
+        back_up(stack, tmp_path)
+        smsc.write(zoe, "Hello")
+        [conversation] = centre.conversations(queue, 1)
+        until(smsc.sent, "the question")
+        smsc.write(zoe, "73914")
+        agent.accept()
+        agent.expect_delivery(agent.reply("Thank you"), "sent", "delivered")
+
+        roll_back(stack, tmp_path, agent)
+
+        smsc.write(zoe, "73914")
+        smsc.write(zoe, "10115")
+        until(lambda: "10115" in texts(), "the new message")
+        assert set(texts()) == {"Hello", CONCEALED, "10115"}
 
 
 def test_calls_keep_their_ids_and_flows_wait_for_a_decision(stack, centre, receiver, tmp_path):

@@ -85,8 +85,17 @@ struct ReceiveJob: ChannelJob {
         let placeholder = message.choice == nil ? "" : "[Button]"
         let text = button?.label ?? (message.text.nonBlank == nil ? placeholder : message.text)
         let posts = Self.posts(for: message, text: text)
-        if let first = posts.first, try await LostMessages(context: context).absorb(entry, as: first, in: thread) {
-            return current
+        let lost = LostMessages(context: context)
+        var opening = received
+        var isSensitive = false
+        if let first = posts.first {
+            switch try await lost.absorb(entry, as: first, in: thread) {
+            case .new: break
+            case .absorbed: return current
+            case .secret(let shown):
+                opening.message.text = shown
+                isSensitive = true
+            }
         }
         let files = message.unlistedFiles + posts.flatMap(\.attachments).compactMap(Attachments.fileID)
         for (index, post) in posts.enumerated() {
@@ -95,7 +104,7 @@ struct ReceiveJob: ChannelJob {
                 current: current, refusalAfterEnd: nil,
                 open: {
                     let opened = try await ConversationOpener(thread: thread, context: context)
-                        .open(for: received, after: current, flows)
+                        .open(for: opening, after: current, flows)
                     entry.response = received.response ?? opened.response
                     if opened.response != nil { try await inbox.save(entry) }
                     return opened.conversation
@@ -109,7 +118,11 @@ struct ReceiveJob: ChannelJob {
                     } catch let problem as Problem where problem.status == 409 {
                         // It was erased. The cluster refuses the post too, which opens a new conversation.
                     }
-                    return try await flows.screen(post, in: conversation, key: key, isSensitive: false)
+                    var shown = try await flows.screen(post, in: conversation, key: key, isSensitive: isSensitive)
+                    if shown.text != post.text {
+                        shown.payload = try lost.payload(masking: post.text, from: thread.address)
+                    }
+                    return shown
                 })
             delivery.fingerprint = message.fingerprint.map { "\($0.digest.prefix(32))-\(index)" }
             let receipt = try await InboundMessages(channel: context.channel, services).deliver(

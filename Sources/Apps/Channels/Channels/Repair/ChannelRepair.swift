@@ -80,7 +80,7 @@ struct ChannelRepair {
             details["from"] = address
         }
         for message in lost {
-            let byText = LostMessages.mark(text: message.text, files: message.attachments, from: address)
+            let byText = LostMessages.mark(of: message, from: address)
             // A message of unknown visibility counts as private, so that no reply becomes public by default.
             var facts = ThreadRecord.Opening(mark: byText, reference: "", isPublic: false, details: details)
             if let opening, message.number == written.first?.number { facts = try await withOriginal(opening) }

@@ -9,10 +9,19 @@ import TandemSDK
 /// A rollback also rewinds the positions of mailboxes and timelines, so such messages can arrive again. A message
 /// that meets its stand-in replaces it, instead of being posted twice.
 struct LostMessages {
+    enum Match {
+        case new
+        /// The cluster already has the message.
+        case absorbed
+        /// It may be a new message, but an earlier one with the same text was masked.
+        case secret(shown: String)
+    }
+
     private struct StandIn: Decodable {
         let id: Int
         let conversation: String
         let number: Int
+        let isRepeated: Bool
     }
 
     /// Leaves out the stand-ins that have nothing for an adapter to refer to.
@@ -23,6 +32,7 @@ struct LostMessages {
     private static let rebindPeriod: TimeInterval = 600
     /// No customer receives a reply and answers it within this time.
     private static let quickestAnswer: TimeInterval = 2
+    private static let maskedPrefix = "masked:"
 
     let context: ChannelContext
     private var services: Services { context.services }
@@ -32,7 +42,17 @@ struct LostMessages {
     }
 
     /// Recognizes a message whose id is lost.
-    static func mark(text: String, files: [Attachment], from address: String) -> String {
+    static func mark(of message: Message, from address: String) -> String {
+        if let payload = message.payload, payload.hasPrefix(maskedPrefix) { return payload }
+        return mark(text: message.text, files: message.attachments, from: address)
+    }
+
+    /// The payload of a masked message. It is keyed, because a short secret could be guessed from a plain digest.
+    func payload(masking text: String, from address: String) throws -> String {
+        Self.maskedPrefix + (try services.signer.sign([address, text], for: "masked message").digest.prefix(24))
+    }
+
+    private static func mark(text: String, files: [Attachment], from address: String) -> String {
         String(([address, text] + files.map(\.name)).joined(separator: "\n").digest.prefix(24))
     }
 
@@ -63,11 +83,12 @@ struct LostMessages {
             """)
     }
 
-    /// Returns whether the cluster already has the entry's message. Its lost files are then stored again.
-    func absorb(_ entry: Inbox.Entry, as post: NewMessage, in thread: ChannelThread) async throws -> Bool {
+    /// Finishes the entry if the cluster already has its message, and stores its lost files again.
+    func absorb(_ entry: Inbox.Entry, as post: NewMessage, in thread: ChannelThread) async throws -> Match {
         let rollbacks = try await DatabaseRollbacks(services).detected(after: services.now - Self.redeliveryPeriod)
-        guard let start = rollbacks.map(\.start).min() else { return false }
+        guard let start = rollbacks.map(\.start).min() else { return .new }
         let byText = Self.mark(text: post.text, files: post.attachments, from: thread.address)
+        let bySecret = try payload(masking: post.text, from: thread.address)
         // The same words are another message if they were written later.
         let stated = (entry.message.sentAt ?? entry.message.writtenAt).map { services.now + $0.timeIntervalSinceNow }
         let resumedAt = entry.message.connectedAt.map { max($0, rollbacks[0].detectedAt) }
@@ -75,16 +96,19 @@ struct LostMessages {
         let earliest = isGuess ? start : min(stated ?? entry.time, entry.time) - 1
         let rows = try await services.database.query(
             """
-            SELECT id, conversation, number FROM channel_incoming
+            SELECT id, conversation, number, by_id OR time >= \(earliest) AS is_repeated
+            FROM channel_incoming, starts_with(external_id, \("lost \(Self.mark(of: entry.message))")) by_id
             WHERE time >= \(start) AND time <= \(rollbacks[0].detectedAt) AND account = \(context.key)
-                AND (starts_with(external_id, \("lost \(Self.mark(of: entry.message))"))
+                AND (by_id OR starts_with(external_id, \("lost \(bySecret)"))
                     OR (starts_with(external_id, \("lost \(byText)")) AND time >= \(earliest)))
-            ORDER BY time \(raw: isGuess ? "DESC" : "ASC") LIMIT 1
+            ORDER BY is_repeated DESC, time \(raw: isGuess ? "DESC" : "ASC") LIMIT 1
             """)
         guard let found = try rows.first?.decode(StandIn.self),
             let posted = try await context.cluster.message(found.number, in: found.conversation)
-        else { return false }
-        if isGuess, try await !isUnanswered(found, at: entry.time) { return false }
+        else { return .new }
+        let otherwise: Match = posted.payload == bySecret ? .secret(shown: posted.text) : .new
+        guard found.isRepeated else { return otherwise }
+        if isGuess, try await !isUnanswered(found, at: entry.time) { return otherwise }
         let files = Attachments(services)
         for (lost, copy) in zip(posted.attachments, post.attachments) {
             _ = try await files.recover(lost, in: found.conversation, from: Attachments.fileID(of: copy))
@@ -101,7 +125,7 @@ struct LostMessages {
                 """)
             try await thread.deleteIfEmpty(in: transaction)
         }
-        return true
+        return .absorbed
     }
 
     /// After a reply, the same words can be a new answer, such as a second "Yes".
