@@ -24,6 +24,9 @@ struct Restores: Sendable {
         let clusterSurvived: Bool
     }
 
+    /// Invalidates every ``StandbyCopy``, which a mere reset would leave in use during an outage.
+    static let signal = Signal("restored", on: "restores")
+
     private static let tryLock: SQL = "SELECT WHERE pg_try_advisory_xact_lock(hashtextextended('restore', 0))"
     /// The SQLSTATE codes of a deadlock and of a lock timeout.
     private static let lockConflicts = ["40P01", "55P03"]
@@ -49,6 +52,8 @@ struct Restores: Sendable {
             do {
                 guard try await services.database.transaction(replaceDatabase) else { continue }
                 logger.notice("the database was restored from a backup")
+                // An outage could keep the notification from this instance.
+                services.hub.deliver(.signal(Self.signal), to: Self.signal.topic)
                 services.hub.publishReset()
             } catch {
                 guard !Task.isCancelled else { return }
@@ -148,6 +153,7 @@ struct Restores: Sendable {
             .restore, id: Signer.randomID(), since: due.takenAt ?? services.now - Self.assumedAge,
             clusterSurvived: due.clusterSurvived, in: transaction)
         try await transaction.query("UPDATE restores SET state = 'done'")
+        try await services.hub.publish(Self.signal, onCommitOf: transaction)
         return true
     }
 

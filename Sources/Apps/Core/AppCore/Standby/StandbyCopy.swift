@@ -37,7 +37,7 @@ package final class StandbyCopy<Value: Sendable>: Sendable {
         self.didInvalidate = didInvalidate
         self.load = load
         changes = ChangeJournal("changed-\(name)", services)
-        let all = (topics + [Hub.databaseTopic]).map { topic in
+        let all = (topics + [Hub.databaseTopic, Restores.signal.topic]).map { topic in
             services.hub.subscribe(to: topic) { [weak self] in self?.receive($0, detail: detail) }
         }
         subscriptions.withLock { $0 = all }
