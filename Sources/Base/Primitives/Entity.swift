@@ -53,6 +53,8 @@ public struct DecisionContext: Sendable {
     public let sealer: any Sealer
     /// The shard's format. A decision must not log or send an encoding that a later format introduced.
     public let format: FormatVersion
+    /// The entity's shard, if that shard delivers the messages between its entities without waiting for a commit.
+    public var localShard: ShardID?
 
     /// False in the replay of a scenario, where events have no subscriber and need not be built.
     public var publishesEvents: Bool { !hasInstantDelivery }
@@ -81,18 +83,40 @@ public struct Outgoing: Sendable, Equatable {
         /// Like `soft`, but the receiver treats it as authoritative, so it is sent only after this replica has
         /// confirmed that it is the leader.
         case confirmed
+        /// A soft message within ``DecisionContext/localShard``. It arrives when no other message within that shard is
+        /// left, and is dropped unless that happens at once.
+        case afterLocalMessages
     }
 
     public let target: EntityID
     public let delivery: Delivery
     public let method: UInt16
-    public let payload: [UInt8]
+    /// The value of a soft message, which is encoded only if it leaves its shard. A logged message is always encoded
+    /// and decoded, because decoding enforces the limits of what its receiver will log.
+    public let command: (any EntityCommand)?
+    private let bytes: [UInt8]
+
+    public var payload: [UInt8] { command?.encoded ?? bytes }
 
     public init(target: EntityID, delivery: Delivery, method: UInt16, payload: [UInt8]) {
         self.target = target
         self.delivery = delivery
         self.method = method
-        self.payload = payload
+        command = nil
+        bytes = payload
+    }
+
+    @usableFromInline init(target: EntityID, delivery: Delivery, method: UInt16, command: any EntityCommand) {
+        self.target = target
+        self.delivery = delivery
+        self.method = method
+        self.command = command
+        bytes = []
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        (left.target, left.delivery, left.method, left.payload)
+            == (right.target, right.delivery, right.method, right.payload)
     }
 
     @inlinable public static func logged<Command: EntityCommand>(_ command: Command, to key: String) -> Outgoing {
@@ -106,7 +130,13 @@ public struct Outgoing: Sendable, Equatable {
     }
 
     @inlinable public static func soft<Command: EntityCommand>(_ command: Command, to key: String) -> Outgoing {
-        Outgoing(target: Command.target(key), delivery: .soft, method: Command.method, payload: command.encoded)
+        Outgoing(target: Command.target(key), delivery: .soft, method: Command.method, command: command)
+    }
+
+    @inlinable public static func afterLocalMessages<Command: EntityCommand>(
+        _ command: Command, to key: String
+    ) -> Outgoing {
+        Outgoing(target: Command.target(key), delivery: .afterLocalMessages, method: Command.method, command: command)
     }
 }
 

@@ -22,6 +22,8 @@ public struct TimerTable<Key: Comparable & Sendable>: Sendable, Equatable {
 
     @inlinable public var earliest: Instant? { entries.first?.due }
 
+    @inlinable public subscript(key: Key) -> Instant? { dues[key] }
+
     @inlinable public mutating func set(_ key: Key, due: Instant) {
         let old = dues.set(key, due)
         guard old != due else { return }

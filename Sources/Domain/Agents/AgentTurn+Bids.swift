@@ -3,7 +3,10 @@ internal import Primitives
 /// Handles bids, announces the agent's availability, and runs its timers.
 extension AgentTurn {
     mutating func take(_ bids: [Bid], areTentative: Bool) {
-        guard let first = bids.first else { return }
+        guard let first = bids.first else {
+            if !areTentative, soft.windowEnds != nil { awardBids(mayAsk: true) }
+            return
+        }
         let batch = bids.filter { $0.queue == first.queue && $0.media == first.media }
         let capacity = capacity
         guard state.takesOffers else { return }
@@ -13,7 +16,19 @@ extension AgentTurn {
         soft.keep(batch, areTentative: areTentative, at: context.now)
         soft.forget(above: first) { capacity.free($0.media, $0.label) > 0 }
         guard batch.contains(where: { !isInHand($0.ticket) }) else { return }
-        if soft.windowEnds == nil { soft.windowEnds = context.now + context.bidWindow }
+        if soft.windowEnds == nil { openWindow(mayEndEarly: !areTentative) }
+    }
+
+    /// Starts to collect bids. If all queues are local, every bid has arrived once the shard has no message left.
+    /// - Parameter mayEndEarly: false for tentative bids, whose queue is about to push the ticket to its best agent.
+    private mutating func openWindow(mayEndEarly: Bool) {
+        soft.windowEnds = context.now + context.bidWindow
+        if mayEndEarly, areQueuesLocal { outgoing.append(.afterLocalMessages(AgentCommand.bids([]), to: state.id.key)) }
+    }
+
+    private var areQueuesLocal: Bool {
+        guard let shard = context.localShard else { return false }
+        return soft.audience(state, at: context.now).allSatisfy { $0.entity.shard(of: context.shardCount) == shard }
     }
 
     private func isInHand(_ ticket: Ticket) -> Bool { state.slots.contains { $0.ticket == ticket } }
@@ -93,7 +108,7 @@ extension AgentTurn {
         award(best)
         // An award without weight changes no capacity and triggers no new bids, so reopen the window for the others.
         if state.room(keptFor: soft.reservation.kept) == room, !ranked(soft.bids).isEmpty {
-            soft.windowEnds = context.now + context.bidWindow
+            openWindow(mayEndEarly: !soft.bids.contains(where: soft.isTentative))
         }
     }
 
@@ -218,8 +233,9 @@ extension AgentTurn {
         var snapshot = nextSnapshot()
         let shares = shares
         let awards = state.slots.count { $0.reservation != nil }
-        // With instant delivery, no two queues push at the same time.
-        let isShared = state.settings.queues.count > 1 && !snapshot.room.isZero && !context.hasInstantDelivery
+        // With instant or local delivery, no two queues push at the same time.
+        let isShared =
+            state.settings.queues.count > 1 && !snapshot.room.isZero && !context.hasInstantDelivery && !areQueuesLocal
         let sharing = isShared ? Array(state.settings.queues.prefix(ProtocolLimits.sharedQueues)) : []
         for queue in queues {
             snapshot.timeShare = shares[queue]

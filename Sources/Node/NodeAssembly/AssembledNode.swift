@@ -205,6 +205,7 @@ public struct AssembledNode: Sendable {
             cluster: configuration.cluster, node: configuration.node, map: map, table: .contactCentre,
             incarnation: incarnation)
         node.life = storage.life
+        if let bound = configuration.data.localMessages { node.localMessages = bound }
         node.feedRetention = configuration.data.feedAge
         node.history.evictAfter = configuration.data.evictAfter
         node.history.retention = configuration.data.conversationAge

@@ -46,6 +46,10 @@ struct Counter: Entity, Equatable {
             return Decision(.done, outgoing: numbers.map { .logged(CounterCommand.add($0), to: target) })
         case .passRefusal(let target):
             return Decision(.done, outgoing: [.logged(CounterCommand.refuse, to: target)])
+        case .passErasure(let target): return Decision(.done, outgoing: [.logged(CounterCommand.forget, to: target)])
+        case .passSoftly(let target, let numbers):
+            let last = Outgoing.afterLocalMessages(CounterCommand.add(0), to: target)
+            return Decision(.done, outgoing: [last] + numbers.map { .soft(CounterCommand.add($0), to: target) })
         case .ring(let number):
             let secret = Notice(
                 "ring", of: entity, audience: .agentSession, at: context.now,
@@ -111,6 +115,9 @@ enum CounterCommand: EntityCommand, Equatable {
     case view
     case passOn(to: String, [UInt64])
     case passRefusal(to: String)
+    case passErasure(to: String)
+    /// Sends the numbers as soft messages, and 0 after all local messages.
+    case passSoftly(to: String, [UInt64])
     case ring(UInt64)
     case forget
     case due
@@ -128,8 +135,11 @@ enum CounterCommand: EntityCommand, Equatable {
             writer.write(number)
         case .refuse: writer.write(UInt8(2))
         case .view: writer.write(UInt8(3))
-        case .passOn(let target, let numbers):
-            writer.write(UInt8(4))
+        case .passErasure(let target):
+            writer.write(UInt8(20))
+            writer.write(target)
+        case .passOn(let target, let numbers), .passSoftly(let target, let numbers):
+            if case .passOn = self { writer.write(UInt8(4)) } else { writer.write(UInt8(21)) }
             writer.write(target)
             writer.writeCount(numbers.count)
             for number in numbers { writer.write(number) }
@@ -152,11 +162,12 @@ enum CounterCommand: EntityCommand, Equatable {
         case 1: self = .add(try reader.read())
         case 2: self = .refuse
         case 3: self = .view
-        case 4:
+        case 20: self = .passErasure(to: try reader.readString())
+        case let tag where tag == 4 || tag == 21:
             let target = try reader.readString()
             var numbers: [UInt64] = []
             for _ in 0..<(try reader.readCount(each: 8)) { numbers.append(try reader.read()) }
-            self = .passOn(to: target, numbers)
+            self = tag == 4 ? .passOn(to: target, numbers) : .passSoftly(to: target, numbers)
         case 5: self = .passRefusal(to: try reader.readString())
         case 6: self = .ring(try reader.read())
         case 7: self = .due

@@ -20,7 +20,7 @@ public enum AgentCommand: EntityCommand, Equatable {  // wire: since=23
     /// The conversation does not exist, so no wrap-up code can come.
     case unknownConversation(Ticket)  // wire: tag=25
     // From the queue, soft.
-    /// At least one bid, all from one queue and in one medium, highest first.
+    /// Bids from one queue and in one medium, highest first. The agent sends itself an empty list to end its window.
     case bids([Bid])  // wire: tag=8 0.limit=Bid.limit
     /// Bids for tickets that the queue is about to push. They block lower pushes, but the agent asks for a firm bid
     /// before it awards one on its own initiative. An empty list withdraws the earlier ones.

@@ -335,14 +335,16 @@ extension Entity {
 }
 
 extension Replay.Message {
-    /// Decodes the message from its bytes, as a shard would.
+    /// Takes a soft message as a value and decodes the others, as a shard would.
     fileprivate init?(_ outgoing: Outgoing) {
         switch outgoing.target.kind {
         case .queue:
-            guard let command = try? QueueCommand(decoding: outgoing.payload) else { return nil }
+            guard let command = outgoing.command as? QueueCommand ?? (try? QueueCommand(decoding: outgoing.payload))
+            else { return nil }
             self = .queue(QueueID(outgoing.target.key), command)
         case .agent:
-            guard let command = try? AgentCommand(decoding: outgoing.payload) else { return nil }
+            guard let command = outgoing.command as? AgentCommand ?? (try? AgentCommand(decoding: outgoing.payload))
+            else { return nil }
             self = .agent(AgentID(outgoing.target.key), command)
         case .workItem where outgoing.method == WorkItemCommand.method:
             guard let command = try? WorkItemCommand(decoding: outgoing.payload) else { return nil }

@@ -135,6 +135,7 @@ public struct SimulationRun {
         if [3, 6].contains(seed % 7), !settings.isFaultFree { centre.workItems = 12 }
         cluster.history = Self.historySettings(seed: seed)
         if settings.hasUseCases ? seed % 4 < 2 : seed % 17 == 14 { cluster.recordBytes = 600 }
+        if !settings.isFaultFree { cluster.varyLocalDelivery(seed: seed) }
         cluster.needsRetentionPermit = settings.hasUseCases
         self.cluster = SimulatedCluster(world: world, settings: cluster)
         self.centre = SimulatedCentre(cluster: self.cluster, settings: centre)

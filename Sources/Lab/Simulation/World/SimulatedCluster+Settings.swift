@@ -18,6 +18,8 @@ extension SimulatedCluster {
         var archivePartBytes = 400
         /// The size above which a record is logged in fragments; nil for that of production.
         var recordBytes: Int?
+        /// The bounds of local delivery, of which each node takes one; empty for that of production.
+        var localMessages: [Int] = []
         var needsRetentionPermit = false
         var history = HistorySettings()
         /// The share of syncs that take up to 600 ms, in thousandths.
@@ -29,5 +31,12 @@ extension SimulatedCluster {
         var isOperated = false
         var origin = Origin.newest
         var planted: PlantedBug?
+
+        /// Gives some seeds so few shards that most messages are local, and bounds that most inputs exceed.
+        mutating func varyLocalDelivery(seed: UInt64) {
+            var random = SeededRandom(seed: ~seed)
+            if random.chance(300) { shardCount = random.chance(600) ? 1 : 2 }
+            if random.chance(500) { localMessages = (0..<3).map { _ in [0, 1, 3, 8, 256][Int(random.pick(0...4))] } }
+        }
     }
 }

@@ -113,6 +113,10 @@ final class SimulatedCluster: @unchecked Sendable {
         (nodeSettings.checkEvery, nodeSettings.history) = (settings.checkEvery, settings.history)
         (nodeSettings.archivePartBytes, nodeSettings.feedPartBytes) = (settings.archivePartBytes, 2_000)
         if let bytes = settings.recordBytes { nodeSettings.recordBytes = bytes }
+        if !settings.localMessages.isEmpty {
+            let turn = StableHash.of(id.name) % UInt64(settings.localMessages.count)
+            nodeSettings.localMessages = settings.localMessages[Int(turn)]
+        }
         nodeSettings.needsRetentionPermit = settings.needsRetentionPermit
         nodeSettings.diverged = { [ledger] in ledger.report("replicas: \($0)") }
         let node = ClusterNode(

@@ -14,7 +14,9 @@ enum MetricsRoute {
 
     private static func metrics(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let figures = try await services.figures(of: services.node.id)
-        let text = NodeMetrics.text(figures, history: await services.node.historyFigures(), started: services.started)
+        let text =
+            NodeMetrics.text(figures, history: await services.node.historyFigures(), started: services.started)
+            + NodeMetrics.text(services.node.workCounters)
         var server = PrometheusText()
         services.requests.write(prefix: "tandem", into: &server)
         server.single("tandem_http_event_streams", .gauge, "Open event streams.", Double(services.feeds.count))

@@ -20,6 +20,19 @@ package enum NodeMetrics {
         return text.text
     }
 
+    static func text(_ work: WorkCounters) -> String {
+        let counters: [(name: String, help: String, kind: WorkCounters.Kind)] = [
+            ("tandem_decisions_total", "Requests, reads, messages and timers that entities decided.", .decisions),
+            ("tandem_local_messages_total", "Messages delivered within a shard before a commit.", .localMessages),
+            ("tandem_stream_messages_total", "Logged messages sent in streams, including repeats.", .streamMessages),
+            ("tandem_stream_acknowledgements_total", "Acknowledgements sent for streams.", .acknowledgements),
+            ("tandem_event_encodings_total", "Events of entities that were encoded for the log.", .eventEncodings),
+        ]
+        var text = PrometheusText()
+        for counter in counters { text.single(counter.name, .counter, counter.help, Double(work[counter.kind])) }
+        return text.text
+    }
+
     private static func node(_ figures: NodeFigures, _ uptime: TimeSpan, into text: inout PrometheusText) {
         text.family("tandem_node_info", .gauge, "The node and its program; always 1.")
         text.sample(

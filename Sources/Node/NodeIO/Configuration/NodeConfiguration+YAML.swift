@@ -63,7 +63,7 @@ extension NodeConfiguration {
             "data",
             known: [
                 "directory", "snapshotKiB", "journeyDays", "journeyMiB", "feedDays", "evictAfterSeconds",
-                "conversationDays", "commitIntervalMilliseconds",
+                "conversationDays", "commitIntervalMilliseconds", "localMessages",
             ],
             "where this node keeps its log"
         )
@@ -114,6 +114,9 @@ extension NodeConfiguration {
         let interval =
             section.field("commitIntervalMilliseconds") == nil
             ? 8 : section.number("commitIntervalMilliseconds", in: 0...10, "milliseconds for which a busy node batches")
+        let localMessages =
+            section.field("localMessages") == nil
+            ? nil : section.number("localMessages", in: 0...4_096, "messages within a shard that share a commit")
         var conversationAge: TimeSpan?
         if section.field("conversationDays") != nil {
             let meaning = "days for which ended conversations are kept"
@@ -127,7 +130,7 @@ extension NodeConfiguration {
             directory: directory, snapshotBytes: snapshot << 10, journeyAge: .seconds(Int64(days) * 86_400),
             journeyBytes: size << 20, feedAge: .seconds(Int64(feedDays) * 86_400),
             evictAfter: .seconds(Int64(evictAfter)), conversationAge: conversationAge,
-            commitInterval: .milliseconds(Int64(interval)))
+            commitInterval: .milliseconds(Int64(interval)), localMessages: localMessages)
     }
 
     private static func document(_ bytes: [UInt8], _ list: ProblemList) -> YAMLNode? {

@@ -64,6 +64,8 @@ public struct NodeConfiguration: Sendable, Equatable {
         public var conversationAge: TimeSpan?
         /// How long a busy node collects writes for one round of replication. `commitIntervalMilliseconds`, default 8.
         public var commitInterval: TimeSpan
+        /// The most messages within a shard that follow one input without a commit; nil for the default.
+        public var localMessages: Int?
     }
 
     /// The least severe messages that are written.

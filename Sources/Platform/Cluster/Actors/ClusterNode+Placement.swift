@@ -214,7 +214,8 @@ extension ClusterNode {
                 retention: settings.retention, needsRetentionPermit: settings.needsRetentionPermit,
                 feedPartBytes: settings.feedPartBytes,
                 feedRetention: settings.feedRetention, history: world.snapshotStorage == nil ? nil : settings.history,
-                checkEvery: settings.checkEvery, sealer: world.sealer, counts: counts)
+                checkEvery: settings.checkEvery, sealer: world.sealer, counts: counts, work: workCounters,
+                localMessages: settings.localMessages)
             let log = world.log
             let seed = StableHash.combine(world.seed, UInt64(group.number))
             shard.enter { $0.open(core, log: log, seed: seed) }

@@ -41,6 +41,9 @@ public final class ClusterNode: Sendable {
         public var announceRefused: @Sendable (ClusterRefusal) -> Void = { _ in }
         /// The number of log entries between two comparisons of a shard's replicas.
         public var checkEvery: UInt64 = 4_096
+        /// The most messages between a shard's own entities that follow one input without a commit. With 0, they travel
+        /// like those for other shards. Nodes may differ in it.
+        public var localMessages = 256
         /// A larger record is logged in fragments. It must be the same on all nodes.
         public var recordBytes = 1 << 20
         /// The size at which a part of a shard's archive is complete. It must be the same on all nodes.
@@ -96,6 +99,7 @@ public final class ClusterNode: Sendable {
     let founding: Mutex<FoundingFormat>
     /// Counts the calls that are not simply executed.
     let counts = CallCounts()
+    package let workCounters = WorkCounters()
     /// The rate limit for reports of traced calls.
     public let traces = TraceLimit()
     /// The number of span ids that this node has generated.
@@ -309,6 +313,9 @@ extension ClusterNode {
         case .recoveryPostponed(let lost): settings.recoveryPostponed(source, lost)
         case .findStoredParts(let parts): findStoredParts(among: parts, of: source)
         case .seal: reenter(to: source) { $0.seal() }
+        case .continueLocalMessages:
+            guard let shard = shard(source) else { return }
+            shard.executor.loop.execute { shard.enter { $0.input { $0.continueLocalMessages(at: $1) } } }
         case .restored(let index): events.restored(source, epoch: epoch, index: index)
         case .compared(let index, let differs):
             world.log.compared(source, differs: differs)

@@ -13,7 +13,11 @@ extension ShardCore {
         let size = decided.size
         // Start a new record for an erasure: it drops the cached replies of earlier records, but not those of its own.
         let needsNewRecord = decided.cause != .work || !decided.forgotten.isEmpty
-        if let draft, needsNewRecord || draft.size + size > Self.sharedBytes { seal() }
+        if local.isDelivering {
+            dropOpenReplies(of: decided.forgotten)
+        } else if let draft, needsNewRecord || draft.size + size > Self.sharedBytes {
+            seal()
+        }
         var draft = draft ?? begin(decided)
         draft.size += size
         draft.due = min(draft.due, decided.time + timeout)
@@ -21,10 +25,14 @@ extension ShardCore {
         let number = pending[place].record.number
         overlay.note(decided, number: number, stubs: state.history.stubs)
         for change in decided.changes { active(change.entity)?.logged(as: number, time: change.time) }
+        for message in decided.outgoing where settings.map.shard(of: message.target) == settings.id {
+            local.streamed.append(message)
+        }
         pending[place].record.join(decided)
         pending[place].releases.join(releases)
         self.draft = draft
         if decided.cause != .work { return seal() }
+        if draft.isAwaited { return }
         // Messages and replies are waiting for the commit.
         if !releases.isEmpty || !decided.outgoing.isEmpty || decided.hasAwaitedEvent { hurry() }
     }
@@ -134,6 +142,7 @@ extension ShardCore {
             let mark = MarkPayload(
                 shard: settings.id, epoch: epoch, senderEpoch: senderEpoch, mark: state.streams.marks[source] ?? 0,
                 predecessor: predecessor)
+            settings.work.count(.acknowledgements)
             effects.append(.mark(to: source, mark))
         }
     }
@@ -238,6 +247,7 @@ extension ShardCore {
         overlay = ShardOverlay(over: state)
         if settings.planted == .loseTimersOnHandOff, state.epoch != 0 { forgetTimers() }
         if settings.planted == .forgetOutbox, state.epoch != 0 { state.streams.forgetOutboxes() }
+        local.streamed = state.streams.unreceived(within: settings.id)
         if state.epoch == 0 {
             append(ShardRecord(time: now(clock), cause: .genesis(epoch: settings.newEpoch)), releases: [])
         }
@@ -258,6 +268,7 @@ extension ShardCore {
         }
         pending = []
         draft = nil
+        local = LocalMessages()
         unmarked = [:]
         for entity in touched.sorted() {
             guard let cell = active(entity) else { continue }

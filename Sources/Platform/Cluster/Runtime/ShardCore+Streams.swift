@@ -21,7 +21,7 @@ extension ShardCore {
                 continue
             }
             guard sequence == mark + 1 else { break }
-            if overlay.held.count >= HeldMessages.limit, isOffline(message.target) { break }
+            guard canReceive(for: message.target) else { break }
             take(message, .init(shard: payload.source, sequence: sequence), at: clock)
         }
         let count = (unmarked[payload.source] ?? 0) + payload.messages.count
@@ -142,6 +142,7 @@ extension ShardCore {
 
     func flush(_ target: ShardID, at clock: Instant) {
         while let frame = state.streams.nextFrame(to: target, from: settings.id, epoch: epoch, at: clock) {
+            settings.work.count(.streamMessages, frame.messages.count)
             effects.append(.stream(to: target, frame))
         }
     }
@@ -213,11 +214,16 @@ extension ShardCore {
         takeInOrder(message, place, at: clock)
     }
 
-    private func takeInOrder(_ message: StreamMessage, _ place: ShardRecord.StreamPlace?, at clock: Instant) {
+    /// Returns false if a logged message for this entity can be neither decided nor held.
+    func canReceive(for entity: EntityID) -> Bool { overlay.held.count < HeldMessages.limit || !isOffline(entity) }
+
+    func takeInOrder(_ message: StreamMessage, _ place: ShardRecord.StreamPlace?, at clock: Instant) {
         var record = record(of: place, at: clock)
         guard isOffline(message.target) else { return deliver(message, in: record) }
         record.history = [.hold(message)]
         append(record, releases: [])
+        // The local messages may stem from `serveWaiting`, which is not reentrant.
+        if local.isDelivering { return effects.append(.moved(message.target)) }
         serveWaiting(for: message.target, at: clock)
     }
 
@@ -231,6 +237,7 @@ extension ShardCore {
         if let place {
             overlay.marks[place.shard] = place.sequence
             record.marks = [place]
+            if place.shard == settings.id { local.dropFirstStreamed() }
         }
         return record
     }

@@ -37,6 +37,9 @@ final class ShardCore {
         var sealer: any Sealer = NoSealer()
         /// Counts the calls that are not simply executed.
         var counts = CallCounts()
+        var work = WorkCounters()
+        /// See ``ClusterNode/Settings/localMessages``.
+        var localMessages = 0
     }
 
     /// The log operations that the core uses.
@@ -137,6 +140,7 @@ final class ShardCore {
     var overlay: ShardOverlay
     var pending: ArraySlice<Pending> = []
     var draft: Draft?
+    var local = LocalMessages()
     /// The number of unacknowledged messages received from each shard.
     var unmarked: [ShardID: Int] = [:]
     var nextNumber: UInt64
@@ -208,6 +212,7 @@ final class ShardCore {
         guard let cell = copy ?? cell(entity) else { return refuse(slot, .malformed("unknown entity kind")) }
         var context = context(at: clock)
         var decision: CellDecision
+        settings.work.count(.decisions)
         do { decision = try cell.decide(input, leadingIn: term ?? 0, isFinal: false, in: &context) } catch {
             return refuse(slot, .malformed(error.description))
         }
@@ -283,86 +288,18 @@ final class ShardCore {
         if areTimersPaused { return }
         let isBusy = pending.count >= Self.busyRecords || unwrittenCount(of: .feed) >= Self.unwrittenFeedLimit
         for entity in timers.fire(at: now(clock), isBusy: isBusy) {
-            if !postponesExpiry(of: entity) { fireTimer(of: entity, at: clock) }
+            // A message from an earlier one of these entities may have changed the timer.
+            if timers.isDue(entity, at: now(clock)), !postponesExpiry(of: entity) { fireTimer(of: entity, at: clock) }
         }
     }
 
     func fireTimer(of entity: EntityID, at clock: Instant) {
         guard let term, let cell = cell(entity) else { return }
         var context = context(at: clock)
+        settings.work.count(.decisions)
         let decision = cell.decideDue(leadingIn: term, in: &context)
         random = context.random
         finish(entity, cell, decision, ShardRecord(time: context.now), reply: nil)
-    }
-
-    // MARK: Deciding
-
-    func process(_ entity: EntityID, _ cell: EntityCell, _ input: CommandInput, _ record: ShardRecord) {
-        var context = context(at: record.time)
-        do {
-            let decision = try cell.decide(input, leadingIn: term ?? 0, isFinal: true, in: &context)
-            random = context.random
-            finish(entity, cell, decision, record, reply: nil)
-        } catch {
-            // A message that cannot be decoded changes nothing, but the stream still advances past it.
-            if record.consumesMessage { append(record, releases: []) }
-        }
-    }
-
-    func finish(
-        _ entity: EntityID, _ cell: EntityCell, _ decision: CellDecision, _ record: ShardRecord, reply: Release?
-    ) {
-        var record = record
-        var releases: [Release] = reply.map { [$0] } ?? []
-        var confirmed: [Release] = []
-        collect(decision, of: entity, into: &record, &releases, &confirmed)
-        if !decision.events.isEmpty {
-            record.changes.append(.init(entity: entity, time: record.time, events: decision.events))
-        }
-        let hasChanges =
-            !record.changes.isEmpty || !record.outgoing.isEmpty || !record.notices.isEmpty
-            || !record.archived.isEmpty
-        if hasChanges || record.consumesMessage || !record.kept.isEmpty {
-            releases.join(confirmed)
-            append(record, releases: releases, within: cell.kind.batchDelay)
-        } else {
-            for item in releases { if case .reply = item { answer(item) } else { release(item) } }
-            for item in confirmed { answer(item) }
-        }
-        settle(entity, cell)
-    }
-
-    /// Runs after every decision: sets the entity's timer, or drops the entity.
-    private func settle(_ entity: EntityID, _ cell: EntityCell) {
-        // Drop an entity without any event, so that a query for an unknown id leaves nothing behind.
-        if cell.kind.isLogged, !cell.hasHistory {
-            forget(entity)
-        } else {
-            arm(entity, cell)
-        }
-    }
-
-    func forget(_ entity: EntityID) {
-        guard let kind = cells.removeValue(forKey: entity)?.kind else { return }
-        timers.set(entity, due: nil, isPaced: kind.hasPacedTimers)
-    }
-
-    func collect(
-        _ decision: CellDecision, of entity: EntityID, into record: inout ShardRecord, _ releases: inout [Release],
-        _ confirmed: inout [Release]
-    ) {
-        for message in decision.outgoing {
-            switch message.delivery {
-            case .logged:
-                record.outgoing.append(
-                    StreamMessage(target: message.target, method: message.method, payload: message.payload))
-            case .soft: releases.append(.soft(message))
-            case .confirmed: confirmed.append(.soft(message))
-            }
-        }
-        record.notices.append(NoticeList(decision.notices))
-        for content in decision.archived { record.archived.append(.init(entity: entity, content: content)) }
-        if decision.erasesCachedReplies { record.forgotten.append(RequestTable.owner(entity)) }
     }
 
     // MARK: State
@@ -381,9 +318,11 @@ final class ShardCore {
     func now(_ clock: Instant) -> Instant { max(overlay.time, clock) }
 
     func context(at clock: Instant) -> DecisionContext {
-        DecisionContext(
+        var context = DecisionContext(
             now: now(clock), random: random, shardCount: settings.map.shardCount, planted: settings.planted,
             sealer: settings.sealer, format: overlay.format)
+        if deliversLocally { context.localShard = settings.id }
+        return context
     }
 }
 

@@ -13,7 +13,8 @@ enum ShardEffect {
     case archive(ArchivePart)
     /// Read the state of an evicted entity, then call ``ShardCore/loaded(_:entry:_:at:)``.
     case load(EntityID, entry: UInt32, key: [UInt8])
-    /// An eviction, restore or deletion is committed: call ``ShardCore/serveWaiting(for:at:)``.
+    /// An eviction, restore or deletion is committed, or a message is held: call
+    /// ``ShardCore/serveWaiting(for:at:)``.
     case moved(EntityID)
     /// The shard has restored a snapshot, so the events up to this index will not be published.
     case restored(index: UInt64)
@@ -23,6 +24,8 @@ enum ShardEffect {
     case continueSnapshotLater
     /// Call ``ShardCore/seal()`` after the work that is already queued on the loop.
     case seal
+    /// Call ``ShardCore/continueLocalMessages(at:)`` after the work that is already queued on the loop.
+    case continueLocalMessages
     /// Set ``ShardCore/firstStoredPart`` for a snapshot with these parts.
     case findStoredParts(Range<UInt64>)
     /// The reconciliation with this recovered shard waits for format 25.

@@ -142,6 +142,12 @@ struct ShardStreams {
         return targets.count > 1 ? targets.sorted() : targets
     }
 
+    /// Returns the messages that this shard has sent to itself and not received yet.
+    func unreceived(within shard: ShardID) -> ArraySlice<StreamMessage> {
+        guard let box = outboxes[shard] else { return [] }
+        return box.messages.suffix(Int(box.last - min(box.last, marks[shard] ?? 0)))
+    }
+
     /// The sequence number of the last message to each shard.
     var ends: [ShardID: UInt64] { outboxes.mapValues(\.last) }
 

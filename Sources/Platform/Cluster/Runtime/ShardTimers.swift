@@ -51,6 +51,8 @@ package struct ShardTimers {
         return prompt.due(at: now, limit: Self.promptSlice) + slice
     }
 
+    func isDue(_ entity: EntityID, at now: Instant) -> Bool { prompt[entity] ?? paced[entity] ?? .distantFuture <= now }
+
     /// Allows another slice at once, after a test clock has jumped.
     mutating func skipPause() {
         firedInPeriod = 0

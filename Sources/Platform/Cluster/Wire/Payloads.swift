@@ -84,6 +84,8 @@ struct StreamMessage: WireValue, Equatable {
     var method: UInt16
     var payload: [UInt8]
 
+    init(_ message: Outgoing) { self.init(target: message.target, method: message.method, payload: message.payload) }
+
     init(target: EntityID, method: UInt16, payload: [UInt8]) {
         self.target = target
         self.method = method
