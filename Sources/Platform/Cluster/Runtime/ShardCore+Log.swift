@@ -84,7 +84,7 @@ extension ShardCore {
     /// Handles the commit of this leader's oldest pending record.
     private func commitFirst(index: UInt64, at clock: Instant) {
         let first = pending.removeFirst()
-        for change in first.record.changes {
+        for (place, change) in first.record.changes.enumerated() where !first.record.changesAgain(after: place) {
             willChange(change.entity)
             active(change.entity)?.commit(upTo: first.record.number)
             dropIfGone(change.entity)
@@ -169,18 +169,18 @@ extension ShardCore {
             bytes = whole
         }
         let number = ShardRecord.number(of: bytes)
-        if isLeading, let first = pending.first, first.record.number == number {
+        if isLeading, !pending.isEmpty, pending[pending.startIndex].record.number == number {
             commitFirst(index: entry.index, at: clock)
         } else {
             precondition(pending.isEmpty, "a record of another leader is committed among this one's")
             let record = try ShardRecord(decoding: bytes)
             compare(record.check)
-            for change in record.changes {
+            for (place, change) in record.changes.enumerated() {
                 guard let cell = cell(change.entity) else { throw .unknownTag("entity kind of a record", 0) }
                 willChange(change.entity)
                 if settings.planted == .forgetfulFollower, record.number % 16 == 0 { continue }
                 try cell.replay(change.events, at: change.time)
-                arm(change.entity, cell)
+                if !record.changesAgain(after: place) { arm(change.entity, cell) }
                 dropIfGone(change.entity)
             }
             absorb(record, index: entry.index)

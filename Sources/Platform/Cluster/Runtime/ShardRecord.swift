@@ -96,6 +96,13 @@ struct ShardRecord: WireValue, Equatable {
     /// Whether the record of a decision takes a message from a stream or from the held ones.
     var consumesMessage: Bool { !marks.isEmpty || !history.isEmpty }
 
+    /// Returns whether one of the next few changes is to the same entity, as after local messages. Work that is needed
+    /// once for each entity can then be left to that change.
+    func changesAgain(after index: Int) -> Bool {
+        let entity = changes[index].entity
+        return changes[(index + 1)...].prefix(4).contains { $0.entity == entity }
+    }
+
     /// Whether a client usually waits for one of its events.
     var hasAwaitedEvent: Bool { notices.decoded().contains { $0.isAwaited } }
 
