@@ -30,10 +30,12 @@ def compare(measure: Callable[[Path], Figures], folder: Path, programs: list[str
             results[side].append(measure(path))
     lines: list[Line] = []
     for figure, (_, unit) in results["this build"][0].items():
-        value, *others = (statistics.median(one[figure][0] for one in side) for side in results.values())
-        line: Line = {"figure": figure, "value": round(value, 2), "unit": unit, "peer": base or None}
-        if others:
-            line |= {"peerValue": round(others[0], 2), "ratio": round(value / others[0], 3)}
+        # An earlier commit may lack a counter.
+        sides = [side for side in results.values() if figure in side[0]]
+        value, *others = (statistics.median(one[figure][0] for one in side) for side in sides)
+        line: Line = {"figure": figure, "value": round(value, 2), "unit": unit, "peer": None}
+        if others and others[0]:
+            line |= {"peer": base, "peerValue": round(others[0], 2), "ratio": round(value / others[0], 3)}
         lines.append(line)
     return lines
 

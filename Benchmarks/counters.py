@@ -1,4 +1,4 @@
-"""Counts what running nodes do: log entries, disk syncs, frames, bytes, system calls and wake-ups."""
+"""Counts what running nodes do: decisions, messages, log entries, syncs, frames, bytes, system calls and wake-ups."""
 
 import signal
 import subprocess
@@ -13,6 +13,11 @@ METRICS = {
     "tandem_frames_received_total": "frames",
     "tandem_sent_bytes_total": "link_bytes",
     "tandem_log_bytes_total": "log_bytes",
+    "tandem_decisions_total": "decisions",
+    "tandem_local_messages_total": "local_messages",
+    "tandem_stream_messages_total": "stream_messages",
+    "tandem_stream_acknowledgements_total": "acknowledgements",
+    "tandem_event_encodings_total": "event_encodings",
 }
 SYSTEM_CALL_EVENT = "raw_syscalls:sys_enter"
 

@@ -4,6 +4,7 @@ import asyncio
 import time
 from collections.abc import Awaitable
 
+from centre.allocations import counting_allocations
 from centre.floor import opened
 from centre.installation import Installation, installed
 from centre.recording import Recording, actions_of, count_requests
@@ -38,7 +39,7 @@ def recorded_counts(recording: Recording) -> list[Figure]:
 
 
 def measure_lone(recording: Recording) -> list[Figure]:
-    with installed(1, recording.origin) as installation:
+    with counting_allocations(), installed(1, recording.origin) as installation:
         return asyncio.run(_replay(installation, recording)) + asyncio.run(measure_routing(installation.centre))
 
 

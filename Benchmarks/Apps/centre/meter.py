@@ -10,6 +10,7 @@ from dataclasses import dataclass
 import psutil
 from counters import read_metrics
 
+from centre.allocations import read_allocations
 from support.stack import Stack
 
 PROGRAMS = ("nodes", "apps", "postgresql")
@@ -67,5 +68,6 @@ class Meter:
             "apps": 1000 * sum(self._apps.cpu_times()[:2]),
             "postgresql": 1000 * postgres,
             "generator": 1000 * time.process_time(),
+            **read_allocations(),
             **self._tally,
         }

@@ -55,10 +55,19 @@ async def measure_routing(centre: Centre) -> list[Figure]:
         Figure(f"centre.routing.{phase}.{name}", usage.above(idle, name) / usage.amounts["calls"] / copies, unit)
         for phase, usage, name, copies, unit in (
             ("lone", lone, "log_entries", 1, "entries"),
+            ("lone", lone, "decisions", 1, "decisions"),
+            ("lone", lone, "local_messages", 1, "messages"),
+            ("lone", lone, "stream_messages", 1, "messages"),
+            ("lone", lone, "acknowledgements", 1, "messages"),
+            ("lone", lone, "event_encodings", 1, "encodings"),
+            ("saturated", saturated, "allocations", 1, "allocations"),
+            ("saturated", saturated, "large_copies", 1, "copies"),
             ("saturated", saturated, "frames", 1, "frames"),
             ("saturated", saturated, "link_bytes", 1, "bytes"),
             ("saturated", saturated, "log_bytes", min(NODES, 3), "bytes"),
         )
+        # An earlier release lacks some counters.
+        if name in usage.amounts
     ]
 
 
