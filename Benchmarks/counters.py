@@ -1,5 +1,6 @@
 """Counts what running nodes do: decisions, messages, log entries, syncs, frames, bytes, system calls and wake-ups."""
 
+import os
 import signal
 import subprocess
 import urllib.request
@@ -64,6 +65,11 @@ def read_metrics(servers: list[str]) -> Counter[str]:
                 if name in METRICS:
                     counts[METRICS[name]] += round(float(value))
     return counts
+
+
+def cpu_seconds(pid: int) -> float:
+    fields = Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
+    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
 def wake_ups(pid: int) -> int:
