@@ -30,7 +30,7 @@ extension CentreState {
     mutating func store(agent id: AgentID, _ new: AgentSettings?, _ version: UInt64) {
         let old = agents[id]?.document
         indexes.agentsOfSubject.update(id, from: old?.subject.map { [$0] }, to: new?.subject.map { [$0] })
-        agents[id] = new.map { Versioned(version: version, document: $0) }
+        agents.set(id, to: new.map { Versioned(version: version, document: $0) }, version: version)
     }
 
     mutating func store(members id: QueueID, _ new: [Membership]?, _ version: UInt64) {
@@ -43,10 +43,9 @@ extension CentreState {
         groups[id] = new.map { Versioned(version: version, document: $0) }
     }
 
-    /// Indexes the documents of a state that has just been decoded.
+    /// Indexes the queues, members and groups of a state that has just been decoded.
     mutating func buildIndexes() {
         for (id, old) in exchange(&queues, with: [:]) { store(queue: id, old.document, old.version) }
-        for (id, old) in exchange(&agents, with: [:]) { store(agent: id, old.document, old.version) }
         for (id, old) in exchange(&members, with: [:]) { store(members: id, old.document, old.version) }
         for (id, old) in exchange(&groups, with: [:]) { store(group: id, old.document, old.version) }
     }

@@ -25,7 +25,7 @@ extension CentreState {
         writer.writeVariable(origin)
         Self.write(skills, into: &writer) { $1.write($0) }
         Self.write(queues, into: &writer) { $1.write($0) }
-        Self.write(agents, into: &writer) { $1.write($0) }
+        Self.write(agents.entries, into: &writer) { $1.write($0) }
         Self.write(members, into: &writer) { $1.write($0) }
         Self.write(groups, into: &writer) { $1.write($0) }
         Self.write(schedules, into: &writer) { $1.write($0) }
@@ -35,8 +35,9 @@ extension CentreState {
         Self.write(wrapUpCodes, into: &writer) { $1.write($0) }
         writer.writeVariable(utilization.version)
         writer.write(utilization.document)
-        writer.writeCount(membershipVersions.count)
-        for (agent, version) in membershipVersions.sorted(by: { $0.key < $1.key }) {
+        let memberships = membershipVersions.entries
+        writer.writeCount(memberships.count)
+        for (agent, version) in memberships.sorted(by: { $0.key < $1.key }) {
             writer.write(agent)
             writer.writeVariable(version)
         }
@@ -48,7 +49,7 @@ extension CentreState {
     }
 
     private static func write<ID: Comparable & WireValue, Document>(
-        _ documents: [ID: Versioned<Document>], into writer: inout ByteWriter,
+        _ documents: some Collection<(key: ID, value: Versioned<Document>)>, into writer: inout ByteWriter,
         _ write: (Document, inout ByteWriter) -> Void
     ) {
         writer.writeCount(documents.count)
@@ -81,7 +82,10 @@ extension CentreState {
         origin = try reader.readVariable()
         skills = try Self.read(&reader) { (reader) throws(WireError) in try reader.read(SkillDocument.self) }
         queues = try Self.read(&reader) { (reader) throws(WireError) in try reader.read(QueueSettings.self) }
-        agents = try Self.read(&reader) { (reader) throws(WireError) in try reader.read(AgentSettings.self) }
+        let storedAgents: [AgentID: Versioned<AgentSettings>] = try Self.read(&reader) { (reader) throws(WireError) in
+            try reader.read(AgentSettings.self)
+        }
+        for (id, stored) in storedAgents { store(agent: id, stored.document, stored.version) }
         members = try Self.read(&reader) { (reader) throws(WireError) in
             try reader.readList(Membership.self, limit: QueueSettings.memberLimit)
         }
@@ -94,7 +98,7 @@ extension CentreState {
         utilization = Versioned(version: try reader.readVariable(), document: try reader.read())
         for _ in 0..<(try reader.readCount(each: 2)) {
             let agent = try reader.read(AgentID.self)
-            membershipVersions[agent] = try reader.readVariable()
+            touch(member: agent, try reader.readVariable())
         }
         for _ in 0..<(try reader.readCount(each: 3)) {
             let version = try reader.readVariable()

@@ -34,7 +34,7 @@ public struct CentreState: Entity, Equatable {
     public internal(set) var origin: UInt64 = 0
     public internal(set) var skills: [String: Versioned<SkillDocument>] = [:]
     public internal(set) var queues: [QueueID: Versioned<QueueSettings>] = [:]
-    public internal(set) var agents: [AgentID: Versioned<AgentSettings>] = [:]
+    public internal(set) var agents = BucketedMap<AgentID, Versioned<AgentSettings>>()
     public internal(set) var members: [QueueID: Versioned<[Membership]>] = [:]
     public internal(set) var groups: [String: Versioned<GroupDocument>] = [:]
     public internal(set) var schedules: [String: Versioned<ScheduleDocument>] = [:]
@@ -50,7 +50,7 @@ public struct CentreState: Entity, Equatable {
     public internal(set) var utilization = Versioned(version: 0, document: UtilizationRules())
     public internal(set) var organization = Versioned(version: 0, document: OrganizationSettings())
     /// The version of the last change to a member list or group that had the agent before or afterwards.
-    var membershipVersions: [AgentID: UInt64] = [:]
+    var membershipVersions = BucketedMap<AgentID, UInt64>()
     /// Tombstones by name, so that a cache learns of a removal however late it fetches.
     var removed: [String: Versioned<CentreChange.What>] = [:]
     var indexes = Indexes()
@@ -101,12 +101,16 @@ public struct CentreState: Entity, Equatable {
     }
 
     private mutating func setMembers(_ queue: QueueID, _ list: [Membership]?, _ version: UInt64) {
-        for member in (members[queue]?.document ?? []) + (list ?? []) { membershipVersions[member.agent] = version }
+        for member in (members[queue]?.document ?? []) + (list ?? []) { touch(member: member.agent, version) }
         store(members: queue, list, version)
     }
 
     private mutating func touch(_ group: String, _ version: UInt64) {
-        for agent in groups[group]?.document.agents ?? [] { membershipVersions[agent] = version }
+        for agent in groups[group]?.document.agents ?? [] { touch(member: agent, version) }
+    }
+
+    mutating func touch(member: AgentID, _ version: UInt64) {
+        membershipVersions.set(member, to: version, version: version)
     }
 
     private mutating func removeEverywhere(_ agent: AgentID, _ version: UInt64) {
@@ -153,8 +157,10 @@ public struct CentreState: Entity, Equatable {
     public func agents(touchedAfter since: UInt64) -> Set<AgentID> {
         if utilization.version > since { return Set(agents.keys) }
         var touched: Set<AgentID> = []
-        for (id, agent) in agents where agent.version > since { touched.insert(id) }
-        for (id, version) in membershipVersions where version > since && agents[id] != nil { touched.insert(id) }
+        for (id, agent) in agents.candidates(after: since) where agent.version > since { touched.insert(id) }
+        for (id, version) in membershipVersions.candidates(after: since) where version > since && agents[id] != nil {
+            touched.insert(id)
+        }
         return touched
     }
 
@@ -162,14 +168,17 @@ public struct CentreState: Entity, Equatable {
     public func changes(after since: UInt64) -> [CentreChange] {
         guard since < version else { return [] }
         var all: [CentreChange] = []
-        func add<ID, Document>(_ documents: [ID: Versioned<Document>], _ what: (ID, Document) -> CentreChange.What) {
+        func add<ID, Document>(
+            _ documents: some Sequence<(key: ID, value: Versioned<Document>)>,
+            _ what: (ID, Document) -> CentreChange.What
+        ) {
             for (id, stored) in documents where stored.version > since {
                 all.append(CentreChange(version: stored.version, what: what(id, stored.document)))
             }
         }
         add(removed) { $1 }
         add(skills) { .skill($0, $1) }
-        add(agents) { .agent($0, $1) }
+        add(agents.candidates(after: since)) { .agent($0, $1) }
         add(queues) { .queue($0, $1) }
         add(groups) { .group($0, $1) }
         add(members) { .members($0, $1) }
@@ -190,6 +199,6 @@ public struct CentreState: Entity, Equatable {
     public var divisions: [String] {
         let queues = queues.values.map(\.document.division) + serviceLines.values.map(\.document.division)
         let work = worktypes.values.map(\.document.division) + workbins.values.map(\.document.division)
-        return Set(queues + work + agents.values.map(\.document.division)).sorted()
+        return Set(queues + work + agents.entries.map(\.value.document.division)).sorted()
     }
 }

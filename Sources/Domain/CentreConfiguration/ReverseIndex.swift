@@ -1,6 +1,7 @@
 /// Finds the documents that name a key, such as the queues that list an agent.
-struct ReverseIndex<Key: Hashable & Sendable, ID: Comparable & Sendable>: Sendable, Equatable {
-    private var documents: [Key: [ID]] = [:]
+struct ReverseIndex<Key: Hashable & Sendable & CustomStringConvertible, ID: Comparable & Sendable>: Sendable, Equatable
+{
+    private var documents = BucketedMap<Key, [ID]>()
 
     /// The ids of the documents, in order.
     subscript(key: Key) -> [ID] { documents[key] ?? [] }
@@ -11,11 +12,12 @@ struct ReverseIndex<Key: Hashable & Sendable, ID: Comparable & Sendable>: Sendab
         let (old, new) = (Set(old ?? []), Set(new ?? []))
         for key in old where !new.contains(key) {
             let rest = self[key].filter { $0 != id }
-            documents[key] = rest.isEmpty ? nil : rest
+            documents.set(key, to: rest.isEmpty ? nil : rest)
         }
         for key in new where !old.contains(key) {
-            let position = self[key].lastIndex { $0 < id }.map { $0 + 1 } ?? 0
-            documents[key, default: []].insert(id, at: position)
+            var ids = self[key]
+            ids.insert(id, at: ids.lastIndex { $0 < id }.map { $0 + 1 } ?? 0)
+            documents.set(key, to: ids)
         }
     }
 }

@@ -132,6 +132,10 @@ import Testing
             var reader = ByteReader(writer.bytes)
             let decoded = try CentreState(key: CentreState.key, decodingState: &reader)
             #expect(decoded == centre)
+            let since = version - min(version, 3)
+            let touched = Set(centre.agents.keys.filter { centre.effectiveVersion(of: $0) ?? 0 > since })
+            #expect(centre.agents(touchedAfter: since) == touched)
+            #expect(decoded.agents(touchedAfter: since) == touched)
         }
     }
 }

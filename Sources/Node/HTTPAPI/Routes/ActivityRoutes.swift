@@ -82,7 +82,7 @@ enum ActivityRoutes {
         let ids = request.ids
         let candidates: [AgentID] =
             request.query["queue"] == nil
-            ? ids?.map { AgentID($0) } ?? Array(centre.agents.keys)
+            ? ids?.map { AgentID($0) } ?? centre.agents.keys
             : selected.keys.flatMap { centre.members[$0]?.document.map(\.agent) ?? [] }
         let agents = candidates.filter { id in
             ids?.contains(id.key) != false
