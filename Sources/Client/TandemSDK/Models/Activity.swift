@@ -44,6 +44,7 @@ public struct ActivityChanges: Decodable, Sendable {
     public let removedQueues: [String]
     /// The agents whose document or status has changed, and those who were deleted.
     public let agents: [String]
+    public let configurationVersion: Int
     public let next: String
     public let asOf: Date
 }

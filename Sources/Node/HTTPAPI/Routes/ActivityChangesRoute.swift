@@ -67,6 +67,7 @@ enum ActivityChangesRoute {
             [
                 "reset": .flag(changes.version == nil), "queues": .list(items), "removedQueues": .list(removed),
                 "agents": .list(agents.filter(isVisible).sorted().map { .text($0.key) }),
+                "configurationVersion": .integer(Int64(clamping: centre.version)),
                 "next": .text("\(centre.version).\(changes.next.text)"), "asOf": .time(services.now),
             ])
     }

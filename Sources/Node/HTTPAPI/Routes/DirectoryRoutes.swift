@@ -4,7 +4,7 @@ import Routing
 
 /// Queues and colleagues as an agent desktop lists them. Agents have no access to the configuration's own lists.
 enum DirectoryRoutes {
-    /// Agents whose presence one search reads.
+    /// Agents whose presence one search reads. Of more, the members of the conversation's queue come first.
     private static let candidateLimit = 500
     private static let readsAtOnce = 16
 
@@ -62,7 +62,12 @@ enum DirectoryRoutes {
             id, queue -> JSONValue in
             ["id": .text(id.key), "name": .text(queue.name), "waiting": try await waiting(in: id, services)]
         }
-        let agentItems = try await read(byName(agents, name: \.name, key: \.key).prefix(candidateLimit)) {
+        var candidates = byName(agents, name: \.name, key: \.key)
+        if candidates.count > candidateLimit {
+            let members = Set(centre.members[work.queue]?.document.map(\.agent) ?? [])
+            candidates = candidates.filter { members.contains($0.0) } + candidates.filter { !members.contains($0.0) }
+        }
+        let agentItems = try await read(candidates.prefix(candidateLimit)) {
             id, agent -> JSONValue in
             let live = try await services.live(id)
             return [

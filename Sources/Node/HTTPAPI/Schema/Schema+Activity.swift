@@ -48,6 +48,7 @@ extension Schema {
             .required("queues", .list(changedQueue), "Those with an event, other settings or other members."),
             .required("removedQueues", .list(anyText)),
             .required("agents", .list(anyText), "Those with another status or document, and deleted ones."),
+            .required("configurationVersion", .integer(0...(1 << 53)), "Changes with any document of the cluster."),
             .required("next", anyText), .required("asOf", .time),
         ])
     package static let queueActivity = Schema.object(

@@ -72,11 +72,8 @@ final class DirectoryRoutes: Sendable {
         let entries: [Listed]
     }
 
-    /// The most pages of the cluster's agents and skills that are read.
-    private static let pageLimit = 100
-
     private let services: Services
-    private let plans: DialPlans
+    private let loads: BatchedReads<Bool, Index>
     private let own: StaffPresence
     private let external: ExternalPresence
     /// An agent's skills change without a signal, so the index also expires.
@@ -85,7 +82,13 @@ final class DirectoryRoutes: Sendable {
 
     init(_ services: Services) {
         self.services = services
-        plans = DialPlans(services)
+        let plans = DialPlans(services)
+        let skills = DerivedFromConfiguration<Bool, [String: [String]]>()
+        loads = BatchedReads { _ in
+            // The directory works without skills while the cluster is down.
+            let known = try? await skills.value(for: true, services) { try await Self.skillsByAgent(services) }
+            return try await Self.load(plans.current(), skills: known ?? [:], services)
+        }
         own = StaffPresence(services)
         external = ExternalPresence(services)
         subscriptions =
@@ -111,7 +114,7 @@ final class DirectoryRoutes: Sendable {
     }
 
     @Sendable private func search(_ call: Call, _ user: Principal) async throws -> DirectoryPage {
-        let index = try await index.value(for: true, now: services.now) { try await load() }
+        let index = try await index.value(for: true, now: services.now) { try await loads.value(for: true) }
         let systems = index.systems.filter { $0.document.isVisible(to: user) }
         let words = (call.query["q"] ?? "").searchable.split(separator: " ").map { Array($0.utf8) }
         let users = call.query["users"].map { Set($0.split(separator: ",").map(String.init)) }
@@ -163,11 +166,9 @@ final class DirectoryRoutes: Sendable {
         }
     }
 
-    private func load() async throws -> Index {
-        let plan = try await plans.current()
+    private static func load(_ plan: DialPlan, skills: [String: [String]], _ services: Services) async throws -> Index {
         let users = ExternalUsers(services)
         let systems = try await users.systems()
-        let skills = await skillsByAgent()
         let shortest = plan.shortestNumbers
         let outside = plan.numbers.values.filter { $0.number.hasPrefix("+") }
         let direct = Dictionary(outside.compactMap { own in own.user.map { ($0, own.number) } }) { min($0, $1) }
@@ -198,25 +199,20 @@ final class DirectoryRoutes: Sendable {
             plan: plan, systems: systems, entries: entries.sorted { ($0.name, $0.entry.id) < ($1.name, $1.entry.id) })
     }
 
-    /// The directory works without them while the cluster is down.
-    private func skillsByAgent() async -> [String: [String]] {
-        func all<Item: Decodable & Sendable>(_ kind: DocumentKind, as type: Item.Type) async -> [Item] {
+    private static func skillsByAgent(_ services: Services) async throws -> [String: [String]] {
+        func all<Item: Decodable & Sendable>(_ kind: DocumentKind, as type: Item.Type) async throws -> [Item] {
             var items: [Item] = []
-            var cursor: String? = nil
-            for _ in 0..<Self.pageLimit {
-                guard
-                    let page = try? await own.cluster.configurations(kind, after: cursor, as: type)
-                else { break }
-                items = items + page.items
+            var cursor: String?
+            repeat {
+                let page = try await services.activity.cluster.configurations(kind, after: cursor, as: type)
+                items += page.items
                 cursor = page.nextCursor
-                if cursor == nil { break }
-            }
+            } while cursor != nil
             return items
         }
-        let names = Dictionary(await all(.skills, as: DocumentSummary.self).map { ($0.id, $0.name) }) { first, _ in
-            first
-        }
-        let agents = await all(.agents, as: AgentSummary.self)
+        let skills = try await all(.skills, as: DocumentSummary.self)
+        let names = Dictionary(skills.map { ($0.id, $0.name) }) { first, _ in first }
+        let agents = try await all(.agents, as: AgentSummary.self)
         return Dictionary(agents.map { ($0.id, ($0.skills ?? []).map { names[$0.skill] ?? $0.skill }) }) {
             first, _ in first
         }

@@ -16,17 +16,11 @@ struct StaffPresence: Sendable {
     /// A user is online for this long after the web app's last report.
     private static let onlineSeconds: TimeInterval = 150
 
-    let cluster: TandemClient
     private let services: Services
     private let live = ExpiringCache<Bool, Live>(lifetime: 2, capacity: 4)
     private let reads = SharedWork<Bool, Live>()
 
-    init(_ services: Services) {
-        self.services = services
-        cluster = services.cluster.client(
-            for: Principal(
-                id: "apps:directory", name: "directory", clusterRoles: [.reporting], divisions: ["*"], permissions: []))
-    }
+    init(_ services: Services) { self.services = services }
 
     func read(
         _ users: [String], _ plan: DialPlan

@@ -8,6 +8,7 @@ package struct ActivityIndex: Sendable {
     /// The cluster's time at the last response.
     package private(set) var asOf = Date.distantPast
     private(set) var position: String?
+    private(set) var configurationVersion = 0
     private var resetRevision = 0
     private var counts: [String: QueueCount] = [:]
     private var members: [String: Set<String>] = [:]
@@ -28,6 +29,7 @@ package struct ActivityIndex: Sendable {
         }
         revision = next
         position = changes.next
+        configurationVersion = changes.configurationVersion
         asOf = changes.asOf
         for id in changes.removedQueues { store(nil, members: [], of: id) }
         for queue in changes.queues { store(QueueCount(queue.summary), members: queue.members, of: queue.summary.id) }
@@ -53,6 +55,8 @@ package struct ActivityIndex: Sendable {
             }
         }
     }
+
+    package func count(of queue: String) -> QueueCount? { counts[queue] }
 
     /// Returns an agent's queues by name.
     package func queues(of agent: String) -> [QueueCount] {

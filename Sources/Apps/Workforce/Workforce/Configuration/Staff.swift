@@ -6,6 +6,8 @@ import WhatIf
 
 /// The cluster's agents, with their queues, groups and skills.
 package struct Staff: Sendable {
+    private static let setups = DerivedFromConfiguration<String?, CentreSetup>()
+
     package let setup: CentreSetup
 
     /// - Parameter division: nil reads all.
@@ -13,7 +15,9 @@ package struct Staff: Sendable {
         let reader = Principal(
             id: "apps:workforce", name: "workforce", clusterRoles: [.reporting], divisions: [division ?? "*"],
             permissions: [])
-        setup = CentreSetup(try await CentreSetup.documents(from: services.cluster.client(for: reader)), division: nil)
+        setup = try await Self.setups.value(for: division, services) {
+            CentreSetup(try await CentreSetup.documents(from: services.cluster.client(for: reader)), division: nil)
+        }
     }
 
     /// Returns each name, or the id in its place.

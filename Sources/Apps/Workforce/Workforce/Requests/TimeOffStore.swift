@@ -64,12 +64,12 @@ struct TimeOffStore {
         try await rows("state = 'approved' AND agent = ANY(\(agents)) AND dates && \(sql: dates.array)").decode()
     }
 
-    /// Returns the first requests that wait under a limit and have not begun, in order.
+    /// Returns the requests that wait under a limit and have not begun, in order. Each agent has a limited number.
     func waitingList(of limit: String?, _ services: Services) async throws -> [TimeOffRequest] {
         try await rows(
             """
             state = 'waitlisted' AND time_off_limit IS NOT DISTINCT FROM \(limit)
-            AND dates[1] >= \(LocalDate(of: services.now, in: .gmt) - 1) ORDER BY id LIMIT 2000
+            AND dates[1] >= \(LocalDate(of: services.now, in: .gmt) - 1) ORDER BY id
             """
         ).decodeReadable(TimeOffRequest.self, services)
     }
