@@ -381,7 +381,7 @@ extension ConversationState {
     /// Returns the agents that the next queue must skip: those that are always excluded, and those that recently
     /// declined, failed to connect or transferred it.
     fileprivate func exclusions(at now: Instant) -> Exclusions {
-        var exclusions = Exclusions(never: work?.excluded ?? [])
+        var exclusions = Exclusions(never: work?.allExcluded ?? [])
         for segment in segments where segment.role == .owner && segment.offered >= began {
             let ended = segment.ended ?? segment.offered
             if segment.refused { exclusions.refused(at: ended) }

@@ -18,7 +18,8 @@ extension ConversationTurn {
         var second = NewConversation(
             queue: queue, division: work.division, media: media,
             routing: RoutingRequest(priority: work.routing.priority), customer: work.customer,
-            attributes: work.attributes, excluded: work.excluded.filter { $0 != owner.agent }, outboundBy: owner.agent)
+            attributes: work.attributes, excluded: work.allExcluded.filter { $0 != owner.agent },
+            outboundBy: owner.agent)
         second.inheritLink(of: work, at: context.format)
         second.partOf = state.id
         log(.added(id))

@@ -6,7 +6,6 @@ import Calls
 
 /// A preview is an outbound conversation of its agent, who calls or skips the contact.
 extension DialLoop {
-    private static let excludedLimit = 100
     /// A new conversation has this long to reach its agent.
     private static let connectTime: TimeInterval = 5
     /// The pause for a contact whose preview could not be shown.
@@ -71,8 +70,10 @@ extension DialLoop {
         request.customer = .init(phone: number)
         request.attributes = plan.attributes(of: candidate, attempt: attempt)
         // The queue would offer it to others if its agent's desktop closed.
-        let others = try await roster(plan.campaign.queue ?? "").members.map(\.id).filter { $0 != agent }
-        request.excludedAgents = candidate.owner == nil ? nil : Array(others.prefix(Self.excludedLimit))
+        if candidate.owner != nil {
+            let others = try await roster(plan.campaign.queue ?? "").members.filter { $0.id != agent }
+            request.excludedAgents = await exclusions(of: others)
+        }
         do {
             try await ledger.note(attempt, AttemptChange(conversation: calls.cluster.createConversation(request).id))
         } catch let error as TandemError where error.status == 409 || error.status == 422 {

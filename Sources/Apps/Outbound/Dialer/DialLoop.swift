@@ -17,11 +17,14 @@ actor DialLoop {
     private static let longestCall: TimeInterval = 4 * 3_600
     /// A round that has waited longer, for example for a provider, places no more calls for agents.
     private static let rosterLifetime = Duration.seconds(3)
+    /// The most agents that the cluster excludes from an interaction, before and after its upgrade to this release.
+    private static let exclusionLimits = (earlier: 100, present: 5_000)
 
     let calls: CampaignCalls
     /// The calls at the start of this round, and those that it has placed.
     private var current: [CampaignCall] = []
     private var rosters: [String: Roster] = [:]
+    private var exclusionLimit = exclusionLimits.earlier
     private var roundStart = ContinuousClock.now
     /// The agents whom an earlier campaign of this round uses or waits for.
     var taken: Set<String> = []
@@ -57,6 +60,15 @@ actor DialLoop {
         let roster = try await Roster(of: queue, calls)
         rosters[queue] = roster
         return roster
+    }
+
+    /// Returns the agents' ids. If the cluster takes fewer, those who could get an offer come first.
+    func exclusions(of agents: [AgentActivity]) async -> [String] {
+        if agents.count > exclusionLimit, (try? await calls.services.activity.index()) != nil {
+            exclusionLimit = Self.exclusionLimits.present
+        }
+        func rank(_ agent: AgentActivity) -> Int { !agent.takesOffers ? 2 : agent.freeFor.contains(.voice) ? 0 : 1 }
+        return agents.sorted { rank($0) < rank($1) }.prefix(exclusionLimit).map(\.id)
     }
 
     /// Returns whether there is work.
@@ -176,7 +188,7 @@ actor DialLoop {
             situation.liveAnswers = recent.liveAnswers
             situation.abandoned = recent.abandoned
         }
-        if mode == .predictive, free >= 0, try await free > 0 ? true : !roster.hasWaitingCallers(calls.cluster) {
+        if mode == .predictive, free >= 0, try await free > 0 ? true : !roster.hasWaitingCallers(calls) {
             situation.busyFor = staff.flatMap(\.inHand).compactMap {
                 connections[$0.conversation].map(now.timeIntervalSince)
             }
@@ -188,6 +200,7 @@ actor DialLoop {
     /// Returns whether it has placed any call.
     private func place(_ count: Int, of plan: CampaignPlan, roster: Roster?) async throws -> Bool {
         guard count > 0, let dialing = plan.campaign.dialing else { return false }
+        let withoutPhone = await exclusions(of: roster?.withoutPhone ?? [])
         let started = try await ledger.take(count, of: plan, like: NewAttempt(dialing, mode: dialing.mode))
         if roster != nil, .now > roundStart + Self.rosterLifetime {
             for (attempt, _) in started {
@@ -199,7 +212,7 @@ actor DialLoop {
             var call = CampaignCall(attempt: attempt.id, to: attempt.address ?? "", of: plan, now: now)
             (call.onPerson, call.onMachine, call.abandonMessage) = try dialing.treatments(candidate.values)
             call.attributes = plan.attributes(of: candidate, attempt: attempt.id)
-            call.agentsWithoutPhone = roster?.withoutPhone ?? []
+            call.agentsWithoutPhone = withoutPhone
             try calls.line.place(call)
             current.append(call)
         }

@@ -1,3 +1,4 @@
+import AppCore
 import TandemSDK
 import Calls
 
@@ -6,13 +7,13 @@ struct Roster {
     let members: [AgentActivity]
     /// Those on queue who have a phone, and those who have none.
     let staff: [AgentActivity]
-    let withoutPhone: [String]
+    let withoutPhone: [AgentActivity]
 
     init(of queue: String, _ calls: CampaignCalls) async throws {
         members = try await calls.cluster.agentActivity(queue: queue).items
-        let onQueue = members.filter { ![.offQueue, .notResponding].contains($0.routingStatus) }
+        let onQueue = members.filter(\.takesOffers)
         staff = onQueue.filter { calls.line.hasPhone($0.id) }
-        withoutPhone = onQueue.map(\.id).filter { !calls.line.hasPhone($0) }
+        withoutPhone = onQueue.filter { !calls.line.hasPhone($0.id) }
     }
 
     /// The agents to whom the cluster would offer a call now.
@@ -23,9 +24,15 @@ struct Roster {
     func overlaps(_ other: Roster) -> Bool { !Set(staff.map(\.id)).isDisjoint(with: other.staff.map(\.id)) }
 
     /// Whether callers wait who would get these agents as they become free.
-    func hasWaitingCallers(_ cluster: TandemClient) async throws -> Bool {
-        let queues = Set(staff.flatMap(\.queues))
-        return try await cluster.interactionActivity(mediaType: .voice, limit: 100)
-            .items.contains { $0.direction == "inbound" && queues.contains($0.queue) }
+    func hasWaitingCallers(_ calls: CampaignCalls) async throws -> Bool {
+        let index = try await calls.services.activity.index()
+        for queue in Set(staff.flatMap(\.queues)).sorted() where index?.count(of: queue)?.waiting != 0 {
+            let list = try await calls.cluster.interactionActivity(queue: queue, mediaType: .voice, limit: 100)
+            // Callers rank behind a campaign's answered calls, so the unlisted rest counts as callers.
+            if list.total > list.items.count || list.items.contains(where: { $0.direction == "inbound" }) {
+                return true
+            }
+        }
+        return false
     }
 }

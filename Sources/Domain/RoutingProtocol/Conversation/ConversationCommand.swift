@@ -117,7 +117,7 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
     public var customer: [Attribute]  // wire: limit=Self.attributeLimit
     public var attributes: [Attribute]  // wire: limit=Self.attributeLimit
     public var externalID: String?
-    /// The agents who are never offered the conversation.
+    /// The first agents of ``allExcluded``.
     public var excluded: [AgentID]  // wire: limit=Self.excludedLimit
     /// The agent who began it on behalf of the queue; nil if the customer did.
     public var outboundBy: AgentID?
@@ -141,10 +141,15 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
     public var verification: LinkVerification?  // wire: since=25
     /// Whether retention must keep the conversation. An erasure still applies.
     public package(set) var isProtected = false  // wire: since=25
+    /// The rest of them.
+    public var moreExcluded: [AgentID] = []  // wire: since=25 limit=Self.allExcludedLimit
 
+    /// The agents who are never offered the conversation.
+    public var allExcluded: [AgentID] { excluded + moreExcluded }
     public var isOutbound: Bool { outboundBy != nil || isAutomated }
 
-    /// The most agents that one interaction can exclude.
+    /// The most agents that one interaction can exclude, and the most before format 25.
+    public static let allExcludedLimit = 5_000
     public static let excludedLimit = 100
     public static let attributeLimit = 100
 
@@ -165,7 +170,8 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
         self.customer = customer
         self.attributes = attributes
         self.externalID = externalID
-        self.excluded = excluded
+        self.excluded = Array(excluded.prefix(Self.excludedLimit))
+        moreExcluded = Array(excluded.dropFirst(Self.excludedLimit))
     }
 
     /// Erases the customer's data and all free text. The routing data stays.

@@ -251,6 +251,7 @@ extension NewConversation {
         if self.isAutomated != false { added.insert(2) }
         if self.verification != nil { added.insert(3) }
         if self.isProtected != false { added.insert(4) }
+        if !self.moreExcluded.isEmpty { added.insert(5) }
         added.write(.beforeField, into: &writer)
         writer.write(self.division)
         self.media.encode(into: &writer)
@@ -287,6 +288,10 @@ extension NewConversation {
             writer.require(.v25)
             writer.write(self.isProtected)
         }
+        if added.contains(5) {
+            writer.require(.v25)
+            writer.write(self.moreExcluded)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -312,6 +317,7 @@ extension NewConversation {
         self.isAutomated = added.take(2) ? try reader.readFlag() : false
         self.verification = added.take(3) ? try reader.readOptional() : nil
         self.isProtected = added.take(4) ? try reader.readFlag() : false
+        self.moreExcluded = added.take(5) ? try reader.readList(limit: Self.allExcludedLimit) : []
         try added.finish("added field of new conversation")
     }
 }

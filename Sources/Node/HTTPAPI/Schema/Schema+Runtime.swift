@@ -125,8 +125,8 @@ extension Schema {
         .optional("language", .identifier, "An additional required skill, of kind language."),
         .optional("priority", priority, standard: 0),
         .optional(
-            "excludedAgents", .list(.identifier, 0...NewConversation.excludedLimit, unique: ""),
-            "Agents who never get an offer."),
+            "excludedAgents", .list(.identifier, 0...NewConversation.allExcludedLimit, unique: ""),
+            "Agents who never get an offer. More than 100 need version floor 3."),
         .optional("customer", contact),
         .optional("attributes", attributes),
         .optional(

@@ -8,7 +8,6 @@ import TandemSDK
 struct CampaignDialogue {
     /// An answered call ranks ahead of inbound ones, because it cannot wait.
     private static let priority = 10_000
-    private static let excludedLimit = 100
     private static let keySeconds = 5
     private static let keyAttempts = 3
 
@@ -39,8 +38,7 @@ struct CampaignDialogue {
             request.lease = FlowChannel.lease
         case .agent:
             request.priority = Self.priority
-            request.excludedAgents = Array(
-                call.agentsWithoutPhone.filter { !session.exchange.hasPhone($0) }.prefix(Self.excludedLimit))
+            request.excludedAgents = call.agentsWithoutPhone.filter { !session.exchange.hasPhone($0) }
             session.stored.campaign?.progress.waitingSince = call.progress.waitingSince ?? session.now
         }
         request.direction = "outbound"
