@@ -19,9 +19,13 @@ package struct DialPlan: Sendable {
     /// The country of numbers without a calling code.
     package var country: String?
     package var trunks: [String: Trunk] = [:]
-    package var phones: [String: DeskPhone] = [:]
+    package var phones: [String: DeskPhone] = [:] {
+        didSet { phonesByUser = Dictionary(phones.map { ($1.user, $0) }) { min($0, $1) } }
+    }
     /// By number.
-    package var numbers: [String: AssignedNumber] = [:]
+    package var numbers: [String: AssignedNumber] = [:] {
+        didSet { numbersByUser = Dictionary(grouping: numbers.values, by: \.user).mapValues { $0.map(\.number) } }
+    }
     package var plans: [String: NumberPlan] = [:]
     package var routes: [String: OutboundRoute] = [:]
     /// By queue.
@@ -32,6 +36,8 @@ package struct DialPlan: Sendable {
     /// The enabled users, and their profiles.
     package var staff: [String: StaffMember] = [:]
     package var profiles: [String: StaffProfile] = [:]
+    private var phonesByUser: [String?: String] = [:]
+    private var numbersByUser: [String?: [String]] = [:]
 
     package init() {}
 
@@ -136,11 +142,10 @@ package struct DialPlan: Sendable {
         trunks.first { $0.value.enabled && $0.value.endpoint($0.key) == name }.map { ($0.key, $0.value) }
     }
 
-    package func phone(of user: String) -> String? { phones.first { $0.value.user == user }?.key }
+    package func phone(of user: String) -> String? { phonesByUser[user] }
 
     /// Returns a user's number: for outside calls an international one, and otherwise the shortest.
     package func number(of user: String, isOutside: Bool = false) -> String? {
-        numbers.values.filter { $0.user == user && (!isOutside || $0.number.hasPrefix("+")) }.map(\.number)
-            .min { ($0.count, $0) < ($1.count, $1) }
+        numbersByUser[user]?.filter { !isOutside || $0.hasPrefix("+") }.min { ($0.count, $0) < ($1.count, $1) }
     }
 }

@@ -30,6 +30,7 @@ package final class DialPlans: Sendable {
         var changes = 0
         /// The number of changes that the plan includes.
         var loaded = -1
+        var hasFailed = false
     }
 
     private static let topics = [
@@ -58,6 +59,13 @@ package final class DialPlans: Sendable {
 
     package func invalidate() { state.withLock { $0.changes += 1 } }
 
+    /// Invalidates the plan after a failed load or a change of the organization's country, which send no signal.
+    package func invalidateIfOutdated() async {
+        let organization = try? await services.cluster.client(forChannel: PhoneSetup.name).organization()
+        let hasFailed = state.withLock { exchange(&$0.hasFailed, with: false) }
+        if hasFailed || organization != nil && organization?.country != latest.country { invalidate() }
+    }
+
     /// The plan that was loaded last.
     package var latest: DialPlan { state.withLock { $0.plan } ?? DialPlan() }
 
@@ -71,6 +79,7 @@ package final class DialPlans: Sendable {
             }
         } catch {
             guard plan != nil else { throw error }
+            state.withLock { $0.hasFailed = true }
         }
         state.withLock {
             if known.changes > $0.loaded {

@@ -39,6 +39,9 @@ extension Settings {
         package let firstMediaPort: Int
         package let lastMediaPort: Int
 
+        /// The parties and browser phones for which Asterisk has media ports. Each takes two.
+        package var partyLimit: Int { (lastMediaPort - firstMediaPort + 1) / 2 }
+
         package func problems() -> [FieldProblem] {
             let paths: KeyValuePairs<String, String?> = [
                 "directory": directory, "modules": modules, "data": data, "sip/certificate": sip.certificate,

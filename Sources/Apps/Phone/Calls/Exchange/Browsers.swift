@@ -15,15 +15,20 @@ final class Browsers: Sendable {
     }
 
     private static let prefix = "web."
-    private static let limit = 5_000
     /// A closed browser raises no event, so it is recognised by its missing audio.
     private static let silenceLimit = Duration.seconds(6)
     private static let idleCheck = Duration.seconds(10)
 
     let relay: MediaRelay
     private let connections = Mutex<[String: Connection]>([:])
+    /// Used only under the lock of `connections`.
+    private let channelsByUser = Mutex<[String?: [String]]>([:])
+    private let limit: Int
 
-    init(relay: MediaRelay) { self.relay = relay }
+    init(relay: MediaRelay, limit: Int) {
+        self.relay = relay
+        self.limit = limit
+    }
 
     static func isBrowser(_ channel: String) -> Bool { channel.hasPrefix(prefix) }
 
@@ -36,10 +41,12 @@ final class Browsers: Sendable {
 
     /// Returns the channel, whose id names its user, and the SDP answer.
     func connect(_ offer: String, for user: String?) async throws -> (channel: String, answer: String) {
-        guard count < Self.limit else { throw Problem.unavailable("Too many browser phones are connected.") }
+        guard count < limit else {
+            throw Problem.unavailable("Browser phones use all media ports. An operator can raise voice.lastMediaPort.")
+        }
         let channel = Self.prefix + Signer.randomID() + (user.map { ".\($0)" } ?? "")
         let answer = try await relay.connect(offer, as: channel)
-        connections.withLock { $0[channel] = Connection(user: user) }
+        connections.withLock { add(channel, to: &$0) }
         return (channel, answer)
     }
 
@@ -48,16 +55,21 @@ final class Browsers: Sendable {
         let lost = connections.withLock { all in
             let lost = all.keys.filter { !channels.contains($0) }
             all = [:]
-            for channel in channels where Self.isBrowser(channel) {
-                all[channel] = Connection(user: Self.user(of: channel))
-            }
+            channelsByUser.withLock { $0 = [:] }
+            for channel in channels where Self.isBrowser(channel) { add(channel, to: &all) }
             return lost
         }
         for channel in lost { await relay.disconnect(channel) }
     }
 
+    private func add(_ channel: String, to all: inout [String: Connection]) {
+        let user = Self.user(of: channel)
+        guard all.updateValue(Connection(user: user), forKey: channel) == nil else { return }
+        channelsByUser.withLock { $0[user, default: []].append(channel) }
+    }
+
     func channels(of user: String?) -> [String] {
-        connections.withLock { Array($0.filter { $0.value.user == user }.keys) }
+        connections.withLock { _ in channelsByUser.withLock { $0[user] ?? [] } }
     }
 
     func channel(of user: String) -> String? { channels(of: user).first }
@@ -78,7 +90,13 @@ final class Browsers: Sendable {
         connections.withLock { if $0[channel]?.call == call { $0[channel]?.call = nil } }
     }
 
-    func remove(_ channel: String) -> Connection? { connections.withLock { $0.removeValue(forKey: channel) } }
+    func remove(_ channel: String) -> Connection? {
+        connections.withLock { all in
+            guard let removed = all.removeValue(forKey: channel) else { return nil }
+            channelsByUser.withLock { $0[removed.user]?.removeAll { $0 == channel } }
+            return removed
+        }
+    }
 
     /// Returns the channels whose browsers have stopped sending.
     func silent() async throws -> [String] {

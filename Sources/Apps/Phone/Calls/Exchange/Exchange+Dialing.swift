@@ -80,10 +80,14 @@ extension Exchange {
 
     /// Dials the callbacks that were accepted while events were missed.
     func dialMissedCallbacks() async throws {
-        let page = try await cluster.conversations(state: .dialing, limit: 500)
-        for callback in page.items where session(ofConversation: callback.id) == nil {
-            dialCallback(callback.id, by: callback.owner)
-        }
+        var cursor: String?
+        repeat {
+            let page = try await cluster.conversations(state: .dialing, after: cursor, limit: 500)
+            for callback in page.items where session(ofConversation: callback.id) == nil {
+                dialCallback(callback.id, by: callback.owner)
+            }
+            cursor = page.nextCursor
+        } while cursor != nil
     }
 
     /// Returns the dial plan's destination, unless it is an outside number that must not be called.

@@ -67,8 +67,9 @@ extension Exchange {
             do {
                 switch task {
                 case .configuration:
-                    // The organization's country changes without a signal.
-                    if !isRequested, round % 3 == 0 { plans.invalidate() }
+                    if !isRequested, round % 3 == 0 { await plans.invalidateIfOutdated() }
+                    // An instance can stop between a change and its signal.
+                    if !isRequested, round % 30 == 0 { plans.invalidate() }
                     if isConnected { try await configureAsterisk(isForced: false) }
                     speaker.deleteUnusedSounds()
                 case .recordings:

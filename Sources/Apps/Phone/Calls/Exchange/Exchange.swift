@@ -26,7 +26,7 @@ final class Exchange: Sendable {
         var arriving: Set<String> = []
     }
 
-    /// Further calls are refused.
+    /// Further calls are refused, unless there are media ports for more.
     static let callLimit = 5_000
 
     let services: Services
@@ -62,7 +62,8 @@ final class Exchange: Sendable {
         speaker = Speaker(services, folder: folder)
         flows = FlowChannel(services)
         recordings = RecordingIntake(services, folder: folder, ari: ari)
-        browsers = Browsers(relay: MediaRelay(port: folder.settings.rtpenginePort, ari: ari))
+        browsers = Browsers(
+            relay: MediaRelay(port: folder.settings.rtpenginePort, ari: ari), limit: folder.settings.partyLimit)
         cluster = Self.client(services, divisions: ["*"])
         externalDirectory = services.providers(of: (any ExternalDirectoryFeature.Type).self).first?.directory(services)
     }
@@ -118,7 +119,9 @@ final class Exchange: Sendable {
         let session = CallSession(stored, in: self)
         let state = stored.state
         let isOpen = directory.withLock { all in
-            guard all.calls.count < Self.callLimit, state.conversation.flatMap({ all.conversations[$0] }) == nil else {
+            guard all.calls.count < max(Self.callLimit, folder.settings.partyLimit),
+                state.conversation.flatMap({ all.conversations[$0] }) == nil
+            else {
                 return false
             }
             all.calls[state.id] = session

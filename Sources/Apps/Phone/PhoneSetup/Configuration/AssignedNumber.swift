@@ -92,6 +92,7 @@ package struct AssignedNumber: ConfigurationKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         guard let new, new.number != old?.number else { return }
-        try await requireUnique(id, at: "/number", limit: 10_000, services, in: transaction, by: \.number)
+        try await requireUnique(
+            id, at: "/number", limit: 10_000, services, in: transaction, isStoredField: true, by: \.number)
     }
 }

@@ -99,6 +99,7 @@ package struct StaffProfile: ConfigurationKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         guard let new, new.user != old?.user else { return }
-        try await requireUnique(id, at: "/user", limit: 20_000, services, in: transaction, by: \.user)
+        try await requireUnique(
+            id, at: "/user", limit: 20_000, services, in: transaction, isStoredField: true, by: \.user)
     }
 }

@@ -25,18 +25,22 @@ extension KindChecks {
 
 extension ConfigurationKind {
     /// Refuses a saved document if a limit on its kind is exceeded, or another document has the same value.
+    /// - Parameter isStoredField: the value is the text at `pointer`, so only documents that have it need reading.
     static func requireUnique(
         _ id: String, at pointer: String, limit: Int, _ services: Services, in transaction: Transaction,
-        by value: (Self) -> String?
+        isStoredField: Bool = false, by value: (Self) -> String?
     ) async throws {
         try await transaction.lock(PhoneSetup.name)
-        let all = try await ConfigurationStore<Self>(services).documents(in: transaction)
-        guard all.count <= limit else {
+        let store = ConfigurationStore<Self>(services)
+        guard try await store.count(in: transaction) <= limit else {
             throw Problem.conflict("There can be at most \(limit) \(info.title.lowercased()).")
         }
-        guard let own = all.first(where: { $0.id == id }).flatMap({ value($0.document) }),
-            let other = all.first(where: { $0.id != id && value($0.document) == own })
-        else { return }
+        guard let own = try await store.document(id, in: transaction).flatMap(value) else { return }
+        let candidates =
+            try await isStoredField
+            ? store.documents(where: String(pointer.dropFirst()), in: [own], transaction)
+            : store.documents(in: transaction)
+        guard let other = candidates.first(where: { $0.id != id && value($0.document) == own }) else { return }
         throw Problem.invalid(pointer, "is already used by the \(info.singular) \"\(other.id)\"")
     }
 }

@@ -70,6 +70,7 @@ package struct VoiceQueue: ConfigurationKind {
     package static func didChange(
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
-        try await requireUnique(id, at: "/queue", limit: 10_000, services, in: transaction, by: \.queue)
+        try await requireUnique(
+            id, at: "/queue", limit: 10_000, services, in: transaction, isStoredField: true, by: \.queue)
     }
 }
