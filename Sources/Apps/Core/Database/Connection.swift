@@ -1,4 +1,5 @@
 import Foundation
+import Synchronization
 
 /// A ``Session`` with the primary, on a queue of its own. It is opened on first use and again after it was lost.
 ///
@@ -31,6 +32,7 @@ final class Connection: @unchecked Sendable {
     private let role: Role
     private let queue = DispatchQueue(label: "database-connection")
     private let timer: any DispatchSourceTimer
+    private let wasOpen = Atomic(false)
     private var session: Session?
     private var generation = 0
     private var searchStart: ContinuousClock.Instant?
@@ -49,6 +51,11 @@ final class Connection: @unchecked Sendable {
 
     deinit { timer.cancel() }
 
+    /// As of the last use or maintenance.
+    var isOpen: Bool { wasOpen.load(ordering: .relaxed) }
+
+    private func publishState() { wasOpen.store(session?.isOpen ?? false, ordering: .relaxed) }
+
     /// Runs blocking calls on the queue. Cancelling the task does not interrupt them.
     /// - Parameter opening: connects first, unless the session is idle and current. Never set it in a transaction.
     func perform<Result: Sendable>(
@@ -65,6 +72,7 @@ final class Connection: @unchecked Sendable {
                     return try body(session)
                 }
                 lastUse = .now
+                publishState()
                 continuation.resume(with: result)
             }
         }
@@ -143,6 +151,7 @@ final class Connection: @unchecked Sendable {
     }
 
     private func maintain() {
+        defer { publishState() }
         guard let session, session.isOpen else { return }
         guard !isOutdated(session) else { return session.close(Self.movedReason) }
         if generation == 0 { generation = primary.state.generation }

@@ -10,6 +10,9 @@ final class ControlConnection: SQLExecutor {
         var lastFenceStart: ContinuousClock.Instant?
     }
 
+    /// A probe that began within this time shows that the session, and so each of its locks, is alive.
+    private static let probeValidity = Duration.seconds(1)
+
     let primary: Primary
     private let connection: Connection
     private let state = Mutex(State())
@@ -47,8 +50,11 @@ final class ControlConnection: SQLExecutor {
         try await perform { [self] session in
             // The server counts how often a session takes a lock, so a holder only checks that its session is alive.
             let wasHeld = state.withLock { $0.locks[name] != nil }
-            let claim: SQL = wasHeld ? "SELECT" : "SELECT WHERE pg_try_advisory_lock(hashtextextended(\(name), 0))"
-            guard try !session.query(claim, timeout: Session.fenceTimeout).isEmpty else { return false }
+            let wasProbed = state.withLock { $0.lastFenceStart }.map { $0 + Self.probeValidity > .now } ?? false
+            if !(wasHeld && wasProbed && session.isReusable) {
+                let claim: SQL = wasHeld ? "SELECT" : "SELECT WHERE pg_try_advisory_lock(hashtextextended(\(name), 0))"
+                guard try !session.query(claim, timeout: Session.fenceTimeout).isEmpty else { return false }
+            }
             state.withLock { $0.locks[name] = .now }
             return true
         }

@@ -17,6 +17,10 @@ package final class Database: SQLExecutor {
     private static let retryLimit = Duration.seconds(60)
     private static let recoveryPeriod = Duration.seconds(4)
 
+    /// A pool opens this many connections without its `growthDelay`.
+    private static let eagerConnections = 2
+    private static let defaultGrowthDelay = Duration.milliseconds(25)
+
     private struct Waiter {
         let since: ContinuousClock.Instant
         let turn: ContinuousClock.Instant
@@ -36,6 +40,7 @@ package final class Database: SQLExecutor {
     package let url: String
     let size: Int
     private let role: Connection.Role
+    private let growthDelay: Duration
     let control: ControlConnection
     let indexes: BackgroundIndexes
     private let state: Mutex<State>
@@ -49,7 +54,11 @@ package final class Database: SQLExecutor {
         self.init(url: url, size: connections, control: control)
     }
 
-    private init(url: String, size: Int, control: ControlConnection, role: Connection.Role = .pooled) {
+    private init(
+        url: String, size: Int, control: ControlConnection, role: Connection.Role = .pooled,
+        growthDelay: Duration? = nil
+    ) {
+        self.growthDelay = growthDelay ?? Self.defaultGrowthDelay
         self.role = role
         self.url = url
         self.size = size
@@ -59,7 +68,10 @@ package final class Database: SQLExecutor {
     }
 
     /// Returns a further pool under the same ``DatabaseMonitor``. Count it in ``ConnectionCapacity``.
-    package func pool(connections: Int) -> Database { Database(url: url, size: connections, control: control) }
+    /// - Parameter growthDelay: how long a caller waits for an open connection before a further one is opened.
+    package func pool(connections: Int, growthDelay: Duration? = nil) -> Database {
+        Database(url: url, size: connections, control: control, growthDelay: growthDelay)
+    }
 
     /// Returns one connection for diagnostic reads. It follows the primary, but also works while commits hang.
     package func observer() -> Database { Database(url: url, size: 1, control: control, role: .observer) }
@@ -147,12 +159,13 @@ package final class Database: SQLExecutor {
         }
         let connection: Connection = try await withCheckedThrowingContinuation { continuation in
             state.withLock { state in
-                if let connection = state.idle.popLast() {
-                    continuation.resume(returning: connection)
+                if let next = state.idle.last, next.isOpen || size - state.idle.count < Self.eagerConnections {
+                    continuation.resume(returning: state.idle.removeLast())
                 } else if state.waiting.count < Self.waitingLimit {
                     let waiter = Waiter(since: .now, turn: .now + Self.yieldTime, caller: continuation)
                     let ahead = state.waiting.lastIndex { $0.turn <= waiter.turn }
                     state.waiting.insert(waiter, at: ahead.map { $0 + 1 } ?? 0)
+                    if !state.idle.isEmpty { Task { await self.grow(forWaiterSince: waiter.since) } }
                 } else {
                     continuation.resume(throwing: DatabaseError.unavailable("too many requests are waiting"))
                 }
@@ -171,6 +184,15 @@ package final class Database: SQLExecutor {
             }
             for caller in waiting { caller.resume(throwing: DatabaseError.unavailable(reason)) }
             throw DatabaseError.unavailable(reason)
+        }
+    }
+
+    private func grow(forWaiterSince since: ContinuousClock.Instant) async {
+        try? await Task.sleep(for: growthDelay)
+        state.withLock { state in
+            while state.waiting.contains(where: { $0.since <= since }), let connection = state.idle.popLast() {
+                state.waiting.removeFirst().caller.resume(returning: connection)
+            }
         }
     }
 

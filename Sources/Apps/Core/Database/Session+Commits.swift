@@ -52,7 +52,7 @@ extension Session {
     /// - Parameter isReplicated: fences a write that may have changed nothing, because the caller may acknowledge a
     ///   duplicate whose original is not replicated yet.
     func commit(_ sql: SQL, isReplicated: Bool) throws -> [Row] {
-        let rows = try query(sql)
+        let rows = try cachedQuery(sql)
         guard isReplicated else { return rows }
         let hasNestedInsert = tag.hasPrefix("SELECT") && sql.text.withCString { strstr($0, "DO NOTHING") != nil }
         if warning != nil || hasNestedInsert || Self.tagsWithoutChange.contains(tag) { try fence() }

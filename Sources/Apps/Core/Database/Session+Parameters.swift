@@ -9,7 +9,8 @@ extension Session {
         let texts = sql.parameters.map { $0.map(Self.replacingNUL) }
         guard texts.contains(where: { $0.map(Self.hasEscapedNUL) ?? false }) else { return texts }
         // Outside JSON the escape is ordinary text, and only the server knows each parameter's type.
-        try execute("DEALLOCATE ALL; PREPARE described AS \(sql.text)")
+        try discardStatements()
+        try execute("PREPARE described AS \(sql.text)")
         let types: [String] = try query("SELECT unnest(parameter_types)::text AS type FROM pg_prepared_statements")
             .map { try $0.get("type") }
         return zip(texts, types).map { text, type in

@@ -23,6 +23,9 @@ final class Session {
     private(set) var tag = ""
     /// The last warning of the last call.
     private(set) var warning: String?
+    /// Whether the open transaction has run `SET`.
+    private(set) var hasLocalSettings = false
+    var statements = StatementCache()
     private var isCommitUnconfirmed = false
     private var handle: OpaquePointer?
     private var closeReason = "the connection is not open"
@@ -58,12 +61,27 @@ final class Session {
     }
 
     func query(_ sql: SQL, timeout: Duration = responseTimeout) throws -> [Row] {
-        let values = try storableParameters(of: sql).map { $0.flatMap { strdup($0) } }
-        defer { for value in values { free(value) } }
-        let sent = PQsendQueryParams(
-            handle, sql.text, Int32(values.count), nil, values.map { UnsafePointer($0) }, nil, nil, 0)
+        try send(sql.text, storableParameters(of: sql), timeout: timeout)
+    }
+
+    /// - Parameter statement: a text, or the name of a prepared statement.
+    func send(
+        _ statement: String, isPrepared: Bool = false, _ parameters: [String?], timeout: Duration = responseTimeout
+    ) throws -> [Row] {
+        let copies = parameters.map { $0.flatMap { strdup($0) } }
+        defer { for copy in copies { free(copy) } }
+        let values: [UnsafePointer<CChar>?] = copies.map { UnsafePointer($0) }
+        let sent =
+            isPrepared
+            ? PQsendQueryPrepared(handle, statement, Int32(values.count), values, nil, nil, 0)
+            : PQsendQueryParams(handle, statement, Int32(values.count), nil, values, nil, nil, 0)
         guard sent == 1 else { throw lost() }
         return try results(within: timeout)
+    }
+
+    func prepare(_ text: String, as name: String) throws {
+        guard PQsendPrepare(handle, name, text, 0, nil) == 1 else { throw lost() }
+        _ = try results(within: Self.responseTimeout)
     }
 
     /// Runs one or more statements without parameters.
@@ -114,9 +132,11 @@ final class Session {
                 outcome = .failure(error)
             } else {
                 tag = String(cString: PQcmdStatus(result))
+                if tag == "SET" { hasLocalSettings = true }
                 outcome = .success(Self.rows(of: result))
             }
         }
+        if isIdle { hasLocalSettings = false }
         if isCommitUnconfirmed { throw lost("no standby has confirmed the commit, so it may be lost") }
         // Listeners and lock holders never write, but they too must leave a server that is no longer the primary.
         if isIdle, isReadOnly { close(Self.readOnlyReason) }

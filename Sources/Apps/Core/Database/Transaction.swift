@@ -3,7 +3,7 @@ package struct Transaction: SQLExecutor {
     let control: ControlConnection
 
     @discardableResult
-    package func query(_ sql: SQL) async throws -> [Row] { try await connection.perform { try $0.query(sql) } }
+    package func query(_ sql: SQL) async throws -> [Row] { try await connection.perform { try $0.cachedQuery(sql) } }
 
     /// Runs a statement with another time limit than the usual 10 s. The server keeps it until the transaction ends.
     @discardableResult
