@@ -88,7 +88,7 @@ class Stack:
             self._wait_for_feed_positions()
 
     def _wait_for_feed_positions(self) -> None:
-        """A new consumer starts at the end of the feed, so it would miss the first events of a quick test."""
+        """Earlier releases report ready before their consumers run, which then miss a quick test's first events."""
         http = self.api("admin").http
         starting = re.compile(r'tandem_apps_feed_state{consumer="(\w+)",state="(?!consuming)(\w+)"} 1')
         until_equal(lambda: starting.findall(http.get("/metrics").raise_for_status().text), [], START_SECONDS)

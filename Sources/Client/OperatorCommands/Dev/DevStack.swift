@@ -8,6 +8,7 @@ import Primitives
 /// Starts the nodes and the applications in order, supervises them, and stops them.
 struct DevStack: Sendable {
     private static let readyTimeout: Duration = .seconds(180)
+    private static let consumerTimeout: Duration = .seconds(60)
     private static let tokenRenewal: Duration = .seconds(3_600)
     /// The start of the line in which `tandem-apps` prints its set-up link.
     private static let setupPrefix = "Create the administrator at "
@@ -108,7 +109,7 @@ struct DevStack: Sendable {
         }
         try await startApps(on: layout.port)
         try await waitForNodes()
-        try await waitUntilReady(apps, at: DevLayout.url(layout.port))
+        try await waitForApps(at: DevLayout.url(layout.port))
         if let link = await apps.log.lines().last(where: { $0.hasPrefix(Self.setupPrefix) }) { Console.say(link) }
         Console.say("Tokens: \(layout.tokensFile)")
         if sample != nil {
@@ -132,7 +133,7 @@ struct DevStack: Sendable {
             Console.say("Loading the sample")
             try await cluster.apply(sample.centre)
             try await cluster.createCustomers(sample.people.customers, now: Date())
-            try await waitUntilReady(apps, at: url)
+            try await waitForApps(at: url)
             try await cluster.send("PUT", "organization", ["country": "GB"])
             try await applications.apply(sample.shop)
             try await applications.importArticles(sample.articles)
@@ -141,7 +142,7 @@ struct DevStack: Sendable {
             for (point, csv) in sample.tasks { try await applications.capture(csv, at: point, now: Date()) }
         } else {
             Console.say("\(layout.loginsFile) is missing: giving the sample's users new passwords")
-            try await waitUntilReady(apps, at: url)
+            try await waitForApps(at: url)
         }
         let logins = try await applications.createUsers(sample.people.users)
         if state.sample == .pending {
@@ -188,6 +189,22 @@ struct DevStack: Sendable {
     private func waitForNodes() async throws {
         for (node, url) in zip(nodes, layout.nodeURLs) { try await waitUntilReady(node, at: url) }
         try await DevUpgrade.raiseFloor(Self.client(layout.nodeURLs[0], token: credentials.loaderToken(now: .present)))
+    }
+
+    /// A new feed consumer starts at the feed's end, and would miss earlier events.
+    private func waitForApps(at url: String) async throws {
+        try await waitUntilReady(apps, at: url)
+        let client = Self.client(url, token: try credentials.loaderToken(now: .present))
+        let deadline = ContinuousClock.now + Self.consumerTimeout
+        while ContinuousClock.now < deadline {
+            let metrics = String(decoding: (try? await client.send("GET", "/metrics"))?.body ?? [], as: UTF8.self)
+            let states = metrics.split(separator: "\n").filter {
+                $0.hasPrefix("tandem_apps_feed_state{") && $0.hasSuffix(" 1")
+            }
+            if !states.isEmpty, states.allSatisfy({ $0.contains("\"consuming\"") }) { return }
+            try await Task.sleep(for: .milliseconds(200))
+        }
+        Console.say("Some feed consumers are not running yet; see the log of the applications")
     }
 
     private func waitUntilReady(_ child: ProcessSupervisor, at url: String) async throws {
