@@ -6,7 +6,7 @@ import Foundation
 /// Reports messages that wait too long for routing or for a decision on consent.
 /// It is not a job, because jobs can be the cause.
 struct BacklogMonitor: Sendable {
-    private static let interval = Duration.seconds(5)
+    private static let interval = Duration.seconds(10)
     private static let alertPrefix = "channels/unrouted/"
 
     let directory: ChannelDirectory

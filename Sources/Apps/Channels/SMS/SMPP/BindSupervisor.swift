@@ -23,7 +23,9 @@ actor BindSupervisor {
         let changes = WakeUps(every: Self.interval, signals: (services.hub, ConfigurationStore<SMPPNumber>.topic))
         while await changes.next() {
             do {
-                try await reconcile()
+                let all = try await store.readableDocuments(in: services.database).filter { !$0.document.paused }
+                if all.isEmpty { changes.rest() }
+                try await reconcile(all)
                 try await sweep()
             } catch {
                 if !running.isEmpty { services.failures.report("the SMPP connections are closed", error) }
@@ -33,8 +35,7 @@ actor BindSupervisor {
         await stop(except: [])
     }
 
-    private func reconcile() async throws {
-        let all = try await store.readableDocuments(in: services.database).filter { !$0.document.paused }
+    private func reconcile(_ all: [(id: String, document: SMPPNumber)]) async throws {
         guard !all.isEmpty, try await holdsLock() else { return await stop(except: []) }
         let groups = try Dictionary(grouping: all) { try $0.document.bindID(services) }
         await stop(except: Set(groups.keys))

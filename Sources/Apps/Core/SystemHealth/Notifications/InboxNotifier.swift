@@ -18,14 +18,18 @@ struct InboxNotifier: Sendable {
     }
 
     @Sendable func run() async {
-        repeat {
-            do { try await sendAll() } catch { services.failures.report("alerts cannot be read for delivery", error) }
-        } while (try? await Task.sleep(for: Self.interval)) != nil
+        let changes = WakeUps(every: Self.interval, signals: (services.hub, ConfigurationStore<AlertDestination>.topic))
+        while await changes.next() {
+            do {
+                let active = try await destinations.refresh()
+                if active.isEmpty { changes.rest() } else { try await sendAll(to: active) }
+            } catch {
+                services.failures.report("alerts cannot be read for delivery", error)
+            }
+        }
     }
 
-    private func sendAll() async throws {
-        let active = try await destinations.refresh()
-        guard !active.isEmpty else { return }
+    private func sendAll(to active: [String: AlertDestination]) async throws {
         let entries = try await store.entries(services)
         try await withThrowingTaskGroup(of: Void.self) { group in
             for (id, destination) in active {
