@@ -10,6 +10,7 @@ struct SocialConsumer: FeedConsumer {
     private static let posted = "com.tandem.conversation.messagePosted.v1"
 
     let name = "social"
+    let eventTypes: EventSelection = ["conversation.connected", "conversation.messagePosted"]
     let batchInterval = Duration.milliseconds(250)
     private let directory: ChannelDirectory
     private let data: SocialData
@@ -17,6 +18,11 @@ struct SocialConsumer: FeedConsumer {
     init(_ directory: ChannelDirectory, _ services: Services) {
         self.directory = directory
         data = SocialData(services)
+    }
+
+    func isAffected(by events: [TandemEvent], in database: Database) async throws -> Bool {
+        let ids = events.map { String($0.subject.trimmingPrefix("conversation/")) }
+        return try await !data.socialConversations(among: ids, in: database).isEmpty
     }
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {

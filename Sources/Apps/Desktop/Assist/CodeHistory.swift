@@ -29,6 +29,7 @@ struct CodeHistory: FeedConsumer {
     private static let training = SharedWork<String, TextClassifier>()
 
     let name = "assist"
+    let eventTypes: EventSelection = ["conversation.wrappedUp", "conversation.reopened"]
     let batchInterval = Duration.milliseconds(250)
     let sources: AssistSources
 

@@ -14,9 +14,11 @@ struct CustomerIndex: FeedConsumer {
 
     static let lock = "customer index"
     private static let rebuildCheckInterval = Duration.seconds(2)
+    private static let rebuildSignal = Signal("due", on: "customer-index")
     private static let catchUpLimit = Duration.seconds(2)
 
     let name = "customerSearch"
+    let eventTypes: EventSelection = ["customer", "conversation.identified"]
     let batchInterval = Duration.milliseconds(500)
     let needsEveryEvent = true
     let services: Services
@@ -73,20 +75,23 @@ struct CustomerIndex: FeedConsumer {
             try await transaction.query("DELETE FROM customer_index_scan")
             try await erasedCustomers.noteGap(in: transaction)
         }
+        services.hub.publish(Self.rebuildSignal)
     }
 
     func rebuildWhenNeeded() async {
-        repeat {
+        let checks = WakeUps(every: Self.rebuildCheckInterval, signals: (services.hub, Self.rebuildSignal.topic))
+        while await checks.next() {
             do {
                 while try await !Self.isBuilt(in: services.database), !Task.isCancelled {
                     try await services.database.transaction { try await rebuildPage(in: $0) }
                 }
+                checks.rest()
             } catch TandemError.refused(let problem) where problem.isBelowVersionFloor {
                 continue
             } catch {
                 if !Task.isCancelled { services.failures.report("the customer index could not be rebuilt yet", error) }
             }
-        } while (try? await Task.sleep(for: Self.rebuildCheckInterval)) != nil
+        }
     }
 
     private func rebuildPage(in transaction: Transaction) async throws {

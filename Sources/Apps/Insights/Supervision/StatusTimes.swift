@@ -11,6 +11,7 @@ struct StatusTimes: FeedConsumer {
     }
 
     let name = "supervision"
+    let eventTypes: EventSelection = ["agent.status"]
     let batchInterval = Duration.seconds(1)
 
     /// Returns when the agents' present statuses began, as far as that is known.

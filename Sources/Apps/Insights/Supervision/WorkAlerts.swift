@@ -46,6 +46,7 @@ struct WorkAlerts: FeedConsumer {
     }
 
     let name = "work-alerts"
+    let eventTypes: EventSelection = ["workitem"]
     let batchInterval = Duration.seconds(1)
     let services: Services
 

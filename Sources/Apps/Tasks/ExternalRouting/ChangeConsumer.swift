@@ -6,8 +6,15 @@ import TandemSDK
 /// Schedules a refresh of each open request and mapped agent that an event is about.
 struct ChangeConsumer: FeedConsumer {
     let name = "externalRouting"
+    let eventTypes = EventSelection.all
     let batchInterval = Duration.milliseconds(200)
     let services: Services
+
+    func isAffected(by events: [TandemEvent], in database: Database) async throws -> Bool {
+        try await !database.query(
+            "SELECT WHERE EXISTS (SELECT FROM case_agents) OR EXISTS (SELECT FROM case_requests)"
+        ).isEmpty
+    }
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
         var conversations: Set<String> = []

@@ -10,6 +10,7 @@ struct TriggerConsumer: FeedConsumer {
     private static let nameLimit = 500
 
     let name = "triggers"
+    let eventTypes: EventSelection = ["workitem"]
     let batchInterval = Duration.milliseconds(250)
     let triggers: TriggerLibrary
     let store: RunStore

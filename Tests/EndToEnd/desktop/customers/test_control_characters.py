@@ -71,7 +71,8 @@ def test_stored_nul_stops_no_consumer_and_no_resynchronization(stack, shared_sta
             rows = [row.split("|") for row in sql(stack, "SELECT * FROM feed_positions")]
             return [name for name, at in rows if api.request("GET", f"/feed?after={at}").json().get("items") != []]
 
-        until_equal(behind, [])
+        # A position after skipped events is stored 30 s later.
+        until_equal(behind, [], 90)
         until(lambda: api.get("/customer-search")["isIndexComplete"], "the index to be complete")
         wait_for_search(api, "10042", [padded])
         assert sql(stack, "SELECT consumer, type FROM feed_deferred") == []

@@ -11,6 +11,7 @@ struct SessionCloser: FeedConsumer {
     static let recheck: TimeInterval = 600
 
     let name = "bots"
+    let eventTypes: EventSelection = ["conversation.leaseReleased"]
     let batchInterval = Duration.milliseconds(250)
     let runner: BotRunner
 

@@ -10,6 +10,7 @@ struct OptOutRepair: FeedConsumer, ChannelJob {
     static let slots = 2
 
     let name = "optOuts"
+    let eventTypes: EventSelection = ["customer.updated"]
     let batchInterval = Duration.seconds(2)
     let directory: ChannelDirectory
 

@@ -17,11 +17,20 @@ struct SendConsumer: FeedConsumer {
     private static let recentPeriod: TimeInterval = 30 * 86_400
 
     let name = "channels"
+    let eventTypes: EventSelection = ["conversation.messagePosted"]
     let batchInterval = Duration.milliseconds(150)
     let services: Services
 
+    func isAffected(by events: [TandemEvent], in database: Database) async throws -> Bool {
+        try await !ChannelConversation.among(Self.posted(in: events).map(\.conversation), in: database).isEmpty
+    }
+
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
-        let posted = events.compactMap { event -> Posted? in
+        try await queue(Self.posted(in: events), in: transaction)
+    }
+
+    private static func posted(in events: [TandemEvent]) -> [Posted] {
+        events.compactMap { event -> Posted? in
             guard event.type == "com.tandem.conversation.messagePosted.v1", let data = event.document["data"],
                 data["from"]?.text != "customer", let number = data["number"]?.integer
             else { return nil }
@@ -29,7 +38,6 @@ struct SendConsumer: FeedConsumer {
                 conversation: String(event.subject.trimmingPrefix("conversation/")), number: Int(number),
                 time: event.time, traceId: event.traceId)
         }
-        try await queue(posted, in: transaction)
     }
 
     func resynchronize(in database: Database) async throws {

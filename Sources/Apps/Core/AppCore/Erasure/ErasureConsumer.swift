@@ -26,6 +26,7 @@ struct ErasureConsumer: FeedConsumer {
     private static let never = Date(timeIntervalSince1970: 0)
 
     let name = "erasure"
+    let eventTypes: EventSelection = ["erasure", "conversation.erased", "conversation.deleted", "customer.erased"]
     let batchInterval = Duration.seconds(1)
     let needsEveryEvent = true
     let services: Services

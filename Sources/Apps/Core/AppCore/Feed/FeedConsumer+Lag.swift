@@ -13,8 +13,8 @@ extension FeedConsumer {
             """)
         guard let position: String = try rows.first?.get("position") else { return nil }
         let page = try await services.cluster.client(forChannel: "feed").feed(
-            after: position, limit: FeedRunner.batchLimit)
-        guard page.items.count < FeedRunner.batchLimit, !page.hasUnavailableShards else { return nil }
-        return page.items.filter { records?.contains(record(of: $0)) ?? true }
+            after: position, limit: FeedReader.batchLimit)
+        guard page.items.count < FeedReader.batchLimit, !page.hasUnavailableShards else { return nil }
+        return page.items.filter(eventTypes.contains).filter { records?.contains(record(of: $0)) ?? true }
     }
 }

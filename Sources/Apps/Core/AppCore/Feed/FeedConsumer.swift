@@ -1,12 +1,17 @@
 import Database
+import Foundation
 import TandemSDK
 
 /// A reader of the cluster's event feed whose effect is in the database. It runs on one instance at a time.
 package protocol FeedConsumer: Sendable {
     /// The name of its stored position and in its metrics. It never changes.
     var name: String { get }
+    /// The types that ``apply(_:in:)`` receives. Other events cost no statement.
+    var eventTypes: EventSelection { get }
     /// The pause after a batch that was not full. Events collect meanwhile and share one transaction.
     var batchInterval: Duration { get }
+    /// The seconds for which the stored position may stay before skipped events. A restart presents them again.
+    var positionDelay: TimeInterval { get }
     /// Whether a failing event is retried until it succeeds. By default ``FeedRetryPolicy`` drops it after a day.
     var needsEveryEvent: Bool { get }
 
@@ -17,6 +22,8 @@ package protocol FeedConsumer: Sendable {
     /// seen.
     /// - Parameter database: the pool that all consumers share.
     func resynchronize(in database: Database) async throws
+    /// Returns false if these events would have no effect, which saves their transaction. It must not write.
+    func isAffected(by events: [TandemEvent], in database: Database) async throws -> Bool
     /// Applies a batch. The transaction also stores the position, so each event takes effect exactly once.
     /// If it throws, ``DeferredEvents`` applies parts of the batch, and the failing events later.
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws
@@ -27,8 +34,10 @@ package protocol FeedConsumer: Sendable {
 }
 
 extension FeedConsumer {
+    package var positionDelay: TimeInterval { 30 }
     package var needsEveryEvent: Bool { false }
     package func prepare() async throws {}
+    package func isAffected(by events: [TandemEvent], in database: Database) async throws -> Bool { true }
     package func didDrop(_ event: TandemEvent, in transaction: Transaction) async throws {}
 
     /// One conversation must not hold up all events of its queue.

@@ -17,9 +17,12 @@ final class FeedRunner: Sendable {
         var deferred = 0
     }
 
-    static let schema = "CREATE TABLE feed_positions (consumer text PRIMARY KEY, position text NOT NULL)"
-    static let batchLimit = 500
     private static let connections = 6
+    /// One page wakes many consumers, whose transactions are short enough to take turns.
+    private static let growthDelay = Duration.milliseconds(200)
+    /// A change of the stored state by others, such as a restore, is noticed at the next commit or after about this.
+    private static let refreshInterval = Duration.seconds(3)
+    private static let waitSeconds = 2
     private static let claimInterval = Duration.seconds(1)
     private static let longestPause = Duration.seconds(8)
 
@@ -27,33 +30,47 @@ final class FeedRunner: Sendable {
     private let deferred: DeferredEvents
     private let erasure: ErasureConsumer
     private let services: Services
-    private let cluster: TandemClient
+    private let reader: FeedReader
+    private let positions: FeedPositions
     /// The consumers' own pool, so that requests never wait for them.
     private let database: Database
     private let isPrepared = Atomic(false)
+    /// Nil while no position is stored.
+    private let progress = Mutex<FeedProgress?>(nil)
+    /// A position that was read before this time is outdated.
+    private let lastMove = Mutex(ContinuousClock.now)
+    /// The stored state must be read again after this time.
+    private let lastDoubt = Mutex(ContinuousClock.now)
     /// When the batch after this position first failed.
     private let firstFailure = Mutex<(position: String, time: Date)?>(nil)
     private let statistics = Mutex(Statistics())
 
-    static func runners(
-        for consumers: [any FeedConsumer], _ erasure: ErasureConsumer, _ services: Services
-    ) -> [FeedRunner] {
-        let database = services.database.pool(connections: connections)
-        return consumers.map { FeedRunner($0, erasure, services, database) }
+    static func install(in registry: inout Registry, _ erasure: ErasureConsumer, _ services: Services) {
+        let database = services.database.pool(connections: connections, growthDelay: growthDelay)
+        let reader = FeedReader(services)
+        let positions = FeedPositions(of: registry.feedConsumers.map(\.name), in: database)
+        let runners = registry.feedConsumers.map { FeedRunner($0, erasure, services, database, reader, positions) }
+        registry.backgroundTasks.append(reader.run)
+        for runner in runners { registry.backgroundTasks.append(runner.run) }
+        services.metrics.register { metrics(of: runners) + [reader.metric] }
     }
 
-    private init(_ consumer: any FeedConsumer, _ erasure: ErasureConsumer, _ services: Services, _ database: Database) {
+    private init(
+        _ consumer: any FeedConsumer, _ erasure: ErasureConsumer, _ services: Services, _ database: Database,
+        _ reader: FeedReader, _ positions: FeedPositions
+    ) {
         self.consumer = consumer
         self.erasure = erasure
         self.services = services
         deferred = DeferredEvents(consumer, services)
-        cluster = services.cluster.client(forChannel: "feed").onReservedConnections()
         self.database = database
+        self.reader = reader
+        self.positions = positions
     }
 
-    private var lockName: String { "feed " + consumer.name }
+    private var lockName: String { FeedPositions.lockPrefix + consumer.name }
 
-    /// As of the last claim.
+    /// As of the last refresh.
     private var hasDeferred: Bool { statistics.withLock { $0.deferred > 0 } }
 
     @Sendable func run() async {
@@ -83,44 +100,81 @@ final class FeedRunner: Sendable {
 
     /// Returns when another instance holds the lock.
     private func consume(didProgress: () -> Void) async throws {
-        guard try await claim().isHeld else { return }
+        // In any other state, the lock's holder can be this instance.
+        if statistics.withLock({ $0.state == .standby }), try await refresh(maximumAge: Self.claimInterval).isLocked {
+            return
+        }
+        guard try await database.holdsLock(lockName) else { return }
+        doubt()
         if !isPrepared.load(ordering: .relaxed) { try await consumer.prepare() }
         isPrepared.store(true, ordering: .relaxed)
-        while case (true, let stored) = try await claim() {
-            guard let stored, let page = try await read(after: stored) else {
-                try await resynchronize(replacing: stored)
+        // A connection that was replaced has lost the lock, so each batch claims it again.
+        while try await database.holdsLock(lockName) {
+            try await refresh(maximumAge: Self.refreshInterval)
+            let current = progress.withLock { $0 }
+            guard let current, let batch = try await read(after: current.cursor) else {
+                try await resynchronize(replacing: current?.stored)
                 continue
             }
-            // Consumers also call the cluster and delete files, which a former primary's lock must not allow.
-            if hasDeferred || !page.items.isEmpty { try await database.fence() }
-            if hasDeferred { try await deferred.retry(erasure: erasure, in: database) }
-            if page.next != stored { try await commit(page, from: stored) }
+            try await process(batch, after: current)
             didProgress()
-            let lag = page.items.map(\.time).min().map { max(0, Int(services.now.timeIntervalSince($0))) }
+            let lag = batch.events.map(\.time).min().map { max(0, Int(services.now.timeIntervalSince($0))) }
             statistics.withLock {
                 $0.state = .consuming
                 $0.lagSeconds = lag ?? 0
             }
-            try await Task.sleep(for: page.items.count < Self.batchLimit ? consumer.batchInterval : .zero)
+            try await Task.sleep(for: batch.hasMore ? .zero : consumer.batchInterval)
         }
     }
 
-    /// Takes the lock again for each batch, because a connection that was replaced has lost it.
-    private func claim() async throws -> (isHeld: Bool, position: String?) {
-        let isHeld = try await database.holdsLock(lockName)
-        let row = try await database.query(
-            """
-            SELECT (SELECT position FROM feed_positions WHERE consumer = \(consumer.name)), (\(sql: deferred.count()))
-            """)[0]
-        try statistics.withLock { $0.deferred = try row.get("count") }
-        return (isHeld, try row.optional("position"))
+    private func doubt() { lastDoubt.withLock { $0 = .now } }
+
+    /// Continues from the stored position if that is not the one that this runner knows.
+    @discardableResult
+    private func refresh(maximumAge: Duration) async throws -> FeedPositions.Entry {
+        let oldest = max(lastDoubt.withLock { $0 }, ContinuousClock.now - maximumAge)
+        let entry = try await positions.entry(of: consumer.name, readAfter: oldest)
+        statistics.withLock { $0.deferred = entry.deferred }
+        if entry.readAt >= lastMove.withLock({ $0 }), entry.position != progress.withLock({ $0?.stored }) {
+            progress.withLock { $0 = entry.position.map { FeedProgress(stored: FeedCursor($0)) } }
+        }
+        return entry
+    }
+
+    private func process(_ batch: FeedWindow.Batch, after current: FeedProgress) async throws {
+        let events = batch.events.filter(consumer.eventTypes.contains)
+        // Consumers also skip events, call the cluster and delete files, which a former primary must not allow.
+        if hasDeferred || !events.isEmpty { try await database.fence() }
+        if hasDeferred {
+            try await deferred.retry(erasure: erasure, in: database)
+            doubt()
+        }
+        if batch.hasUnavailableShards { firstFailure.withLock { $0 = nil } }
+        if await isAffected(by: events) {
+            guard try await apply(events, from: current.stored, to: batch.next) else { return }
+        } else {
+            var next = current
+            next.skip(batch, now: services.now)
+            progress.withLock { $0 = next }
+            if next.isDueForStoring(after: consumer.positionDelay, now: services.now) {
+                try await store(next.cursor, replacing: next.stored)
+            }
+        }
+        statistics.withLock { $0.events += batch.events.count }
+    }
+
+    /// The effect can depend on a deferred event. A failure is left to `apply`, which can set its cause aside.
+    private func isAffected(by events: [TandemEvent]) async -> Bool {
+        guard !events.isEmpty, !hasDeferred else { return !events.isEmpty }
+        return (try? await consumer.isAffected(by: events, in: database)) ?? true
     }
 
     /// Returns nil if the cluster can no longer continue from this position.
-    private func read(after position: String) async throws -> FeedPage? {
+    private func read(after cursor: FeedCursor) async throws -> FeedWindow.Batch? {
         do {
-            return try await cluster.feed(
-                after: position, waitSeconds: hasDeferred ? 1 : TandemClient.longestFeedWait, limit: Self.batchLimit)
+            // The first read returns at once, so that the state shows whether the position is usable.
+            let wait = statistics.withLock { $0.state != .consuming ? 0 : $0.deferred > 0 ? 1 : Self.waitSeconds }
+            return try await reader.read(after: cursor, for: consumer.name, waitSeconds: wait)
         } catch let error as TandemError where error.status == 410 {
             services.failures.report("the feed consumer \(consumer.name) missed events and resynchronizes", error)
             return nil
@@ -128,7 +182,8 @@ final class FeedRunner: Sendable {
     }
 
     private func resynchronize(replacing stored: String?) async throws {
-        let position = try await cluster.feedPosition()
+        defer { doubt() }
+        let position = try await reader.cluster.feedPosition()
         enter(.resynchronizing)
         if hasDeferred { try await database.transaction { try await deferred.discardOutdated(in: $0) } }
         try await database.fence()
@@ -147,7 +202,7 @@ final class FeedRunner: Sendable {
             return try await group.next() ?? false
         }
         guard isComplete else { return }
-        try await commit([], from: stored, to: position)
+        try await store(FeedCursor(position), replacing: stored)
         statistics.withLock {
             $0.resynchronizations += 1
             $0.state = .consuming
@@ -155,16 +210,15 @@ final class FeedRunner: Sendable {
     }
 
     /// The first attempt saves the queries that deferring needs, unless events are deferred already.
-    private func commit(_ page: FeedPage, from old: String) async throws {
-        if page.hasUnavailableShards { firstFailure.withLock { $0 = nil } }
+    private func apply(_ events: [TandemEvent], from old: String, to new: FeedCursor) async throws -> Bool {
         let failingSince = firstFailure.withLock { $0?.position == old ? $0?.time : nil } ?? services.now
         var deferred = deferred
         deferred.defersAnyFailure = services.now.timeIntervalSince(failingSince) >= FeedRetryPolicy.stallLimit
         do {
             do {
-                try await commit(page.items, from: old, to: page.next, deferring: hasDeferred ? deferred : nil)
+                return try await commit(events, from: old, to: new, deferring: hasDeferred ? deferred : nil)
             } catch  where !hasDeferred && deferred.defers(error) {
-                try await commit(page.items, from: old, to: page.next, deferring: deferred)
+                return try await commit(events, from: old, to: new, deferring: deferred)
             }
         } catch {
             firstFailure.withLock { $0 = (old, failingSince) }
@@ -172,32 +226,41 @@ final class FeedRunner: Sendable {
         }
     }
 
-    /// Does nothing unless the position is still `old`: the lock may have passed to another instance during the read.
+    /// Returns false, and applies nothing, if the stored position is no longer `old`.
     private func commit(
-        _ events: [TandemEvent], from old: String?, to new: String, deferring deferred: DeferredEvents? = nil
-    ) async throws {
-        let count = try await database.transaction { transaction in
-            let moved = try await transaction.query(
-                """
-                INSERT INTO feed_positions VALUES (\(consumer.name), \(new)) ON CONFLICT (consumer)
-                DO UPDATE SET position = excluded.position WHERE feed_positions.position = \(old) RETURNING consumer
-                """)
-            guard !moved.isEmpty, !events.isEmpty else { return 0 }
+        _ events: [TandemEvent], from old: String, to new: FeedCursor, deferring deferred: DeferredEvents?
+    ) async throws -> Bool {
+        let hasMoved = try await database.transaction { transaction in
+            guard try await FeedPositions.move(consumer.name, from: old, to: new.text, in: transaction) else {
+                return false
+            }
             if let deferred {
                 try await deferred.applyOrDefer(events, in: transaction)
             } else {
                 try await consumer.apply(events, in: transaction)
             }
-            return events.count
+            return true
         }
-        statistics.withLock { $0.events += count }
+        if hasMoved { didStore(new) }
+        if !hasMoved || deferred != nil { doubt() }
+        return hasMoved
+    }
+
+    private func store(_ cursor: FeedCursor, replacing old: String?) async throws {
+        let hasMoved = try await FeedPositions.move(consumer.name, from: old, to: cursor.text, in: database)
+        if hasMoved { didStore(cursor) } else { doubt() }
+    }
+
+    private func didStore(_ cursor: FeedCursor) {
+        progress.withLock { $0 = FeedProgress(stored: cursor) }
+        lastMove.withLock { $0 = .now }
     }
 
     private func enter(_ state: State) { statistics.withLock { $0.state = state } }
 
     static func metrics(of runners: [FeedRunner]) -> [MetricFamily] {
         var states = MetricFamily("tandem_apps_feed_state", "1 for the state of each consumer on this instance.")
-        var events = MetricFamily("tandem_apps_feed_events_total", "Events that this instance has applied.")
+        var events = MetricFamily("tandem_apps_feed_events_total", "Events that this instance has applied or skipped.")
         var starts = MetricFamily("tandem_apps_feed_resynchronizations_total", "Starts without a usable position.")
         var lag = MetricFamily("tandem_apps_feed_lag_seconds", "The age of the oldest event in the last batch.")
         var deferred = MetricFamily("tandem_apps_feed_deferred_events", "Events that are set aside for a retry.")

@@ -88,7 +88,7 @@ package struct AppInstance: Service {
         let core = Migrations(
             feature: "core",
             [
-                JobQueue.schema, ConfigurationTables.schema, ConfigurationTables.secrets, FeedRunner.schema,
+                JobQueue.schema, ConfigurationTables.schema, ConfigurationTables.secrets, FeedPositions.schema,
                 ErasedConversations.schema, DeferredEvents.schema, JobQueue.tracing,
             ])
         return [core] + features.map { Migrations(feature: $0.name, $0.migrations) }
@@ -130,9 +130,7 @@ package struct AppInstance: Service {
         services.health.register(clocks.check)
         registry.essentialTasks.append(clocks.run)
         registry.backgroundTasks.append { await JobWorker.run(workers, clocks, services) }
-        let runners = FeedRunner.runners(for: registry.feedConsumers, erasure, services)
-        for runner in runners { registry.backgroundTasks.append(runner.run) }
-        services.metrics.register { FeedRunner.metrics(of: runners) }
+        FeedRunner.install(in: &registry, erasure, services)
         registry.essentialTasks += [
             services.hub.exchangeSignals,
             services.followDatabase,

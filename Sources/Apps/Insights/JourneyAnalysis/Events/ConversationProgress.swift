@@ -3,7 +3,7 @@ import JSONDocuments
 
 /// The state that turns one conversation's feed events into start and end events.
 struct ConversationProgress: Codable, Sendable {
-    enum Change: String {
+    enum Change: String, CaseIterable {
         case identified, leased, leaseReleased, waiting, dialing, connected, transferred, wrappedUp, ended, reopened
         case unlinked
     }

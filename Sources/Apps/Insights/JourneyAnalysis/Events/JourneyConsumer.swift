@@ -7,6 +7,8 @@ import TandemSDK
 /// Fills the event store from the cluster's feed, and follows links to customers and merges.
 struct JourneyConsumer: FeedConsumer {
     let name = "journeys"
+    let eventTypes = EventSelection(
+        ["customer", "queue.handled"] + ConversationProgress.Change.allCases.map { "conversation.\($0.rawValue)" })
     let batchInterval = Duration.seconds(1)
     let services: Services
 

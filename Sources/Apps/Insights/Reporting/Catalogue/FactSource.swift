@@ -66,15 +66,18 @@ package struct FactSource: Sendable {
     /// transaction that changes the facts.
     package func invalidate(_ quarters: Set<Int>, now: Date, in transaction: Transaction) async throws {
         guard !quarters.isEmpty else { return }
-        // The update locks an existing mark, so that the builder cannot remove it before this change is visible.
-        try await transaction.query(
-            """
-            INSERT INTO report_stale_quarters
-            SELECT \(table), quarter, greatest(quarter + '15 minutes', \(now)) + '1 minute'
-            FROM unnest(\(quarters.sorted().map(String.init))::bigint[]) AS number,
-                to_timestamp(number * 900) AS quarter
-            ON CONFLICT (source, quarter) DO UPDATE SET due = report_stale_quarters.due
-            """)
+        try await transaction.query(invalidation(of: quarters, now: now))
+    }
+
+    /// The update locks an existing mark, so that the builder cannot remove it before this change is visible.
+    func invalidation(of quarters: Set<Int>, now: Date) -> SQL {
+        """
+        INSERT INTO report_stale_quarters
+        SELECT \(table), quarter, greatest(quarter + '15 minutes', \(now)) + '1 minute'
+        FROM unnest(\(quarters.sorted().map(String.init))::bigint[]) AS number,
+            to_timestamp(number * 900) AS quarter
+        ON CONFLICT (source, quarter) DO UPDATE SET due = report_stale_quarters.due
+        """
     }
 
     /// Returns a FROM list with each period of a multirange, and the rows that can count in it.

@@ -8,7 +8,8 @@ struct FactConsumer: FeedConsumer {
     private static let ignored: Set = ["offered", "refusedOften", "erased", "deleted"]
 
     let name = "reporting"
-    let batchInterval = Duration.milliseconds(500)
+    let eventTypes: EventSelection = ["conversation", "workitem", "queue", "agent.status", "configuration"]
+    let batchInterval = Duration.seconds(1)
     let services: Services
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {

@@ -120,10 +120,10 @@ struct FactWriter {
         let json = try changes.rows.jsonText()
         try await transaction.query(
             """
+            WITH marks AS (\(sql: Row.source.invalidation(of: changes.quarters, now: now)))
             INSERT INTO \(raw: table) SELECT * FROM json_populate_recordset(NULL::\(raw: table), \(json))
             ON CONFLICT (\(raw: Row.key)) DO UPDATE SET \(raw: assignments.joined(separator: ", "))
             """)
-        try await Row.source.invalidate(changes.quarters, now: now, in: transaction)
     }
 }
 

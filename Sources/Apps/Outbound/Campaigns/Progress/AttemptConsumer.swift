@@ -5,19 +5,26 @@ import TandemSDK
 
 /// Adds wrap-up codes, handle times and delivery receipts to attempts.
 struct AttemptConsumer: FeedConsumer {
+    private static let names = ["conversation.wrappedUp", "queue.handled", "conversation.deliveryChanged"]
+
     let name = "campaigns"
+    let eventTypes = EventSelection(Self.names)
     let batchInterval = Duration.milliseconds(300)
     let ledger: AttemptLedger
 
+    func isAffected(by events: [TandemEvent], in database: Database) async throws -> Bool {
+        try await !AttemptStore(database).attempts(ofConversations: events.map(Self.conversation), ledger.services)
+            .isEmpty
+    }
+
+    private static func conversation(of event: TandemEvent) -> String {
+        event.document["data"]?["conversation"]?.text ?? String(event.subject.trimmingPrefix("conversation/"))
+    }
+
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
-        let names = ["conversation.wrappedUp", "queue.handled", "conversation.deliveryChanged"]
         let relevant = events.compactMap { event -> (name: String, conversation: String, event: TandemEvent)? in
-            guard let name = names.first(where: { event.type == "com.tandem.\($0).v1" }) else { return nil }
-            return (
-                name,
-                event.document["data"]?["conversation"]?.text ?? String(event.subject.trimmingPrefix("conversation/")),
-                event
-            )
+            guard let name = Self.names.first(where: { event.type == "com.tandem.\($0).v1" }) else { return nil }
+            return (name, Self.conversation(of: event), event)
         }
         guard !relevant.isEmpty else { return }
         let attempts = try await AttemptStore(transaction).attempts(

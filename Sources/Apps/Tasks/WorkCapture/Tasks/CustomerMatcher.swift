@@ -26,6 +26,7 @@ struct CustomerMatcher: FeedConsumer {
     private static let unmatched: SQL = "contact IS NOT NULL AND customer IS NULL"
 
     let name = "workCapture"
+    let eventTypes: EventSelection = ["customer", "conversation.identified"]
     let batchInterval = Duration.milliseconds(500)
     let services: Services
 

@@ -9,6 +9,7 @@ struct InteractionConsumer: FeedConsumer {
     private static let catchUpPeriod: TimeInterval = 7 * 86_400
 
     let name = "quality"
+    let eventTypes: EventSelection = ["conversation.ended", "queue.handled"]
     let batchInterval = Duration.milliseconds(500)
     let services: Services
 

@@ -1,0 +1,90 @@
+import Synchronization
+import TandemSDK
+
+/// Reads the feed once for all consumers of an instance, into a ``FeedWindow``. It never waits for a consumer.
+///
+/// A consumer outside the window reads from the cluster. An error closes the window, so each consumer meets and
+/// handles that error itself, and the first to reach the feed's end opens a new one.
+final class FeedReader: Sendable {
+    private struct State {
+        var window: FeedWindow?
+        var lastUse = ContinuousClock.now
+        var waiting: [String: AsyncStream<Never>.Continuation] = [:]
+        var sharedReads = 0
+        var ownReads = 0
+    }
+
+    static let batchLimit = 500
+    private static let windowCapacity = 3_000
+    /// The events of one step collect during this pause, and share a page.
+    private static let pause = Duration.milliseconds(50)
+    /// An instance whose consumers all stand by stops reading after this long.
+    private static let unusedLimit = Duration.seconds(30)
+
+    let cluster: TandemClient
+    private let state = Mutex(State())
+    private let openings = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+
+    init(_ services: Services) { cluster = services.cluster.client(forChannel: "feed").onReservedConnections() }
+
+    @Sendable func run() async {
+        for await _ in openings.stream {
+            while let position = state.withLock({ $0.window?.end.text }) {
+                let page = try? await cluster.feed(
+                    after: position, waitSeconds: TandemClient.longestFeedWait, limit: Self.batchLimit)
+                guard !Task.isCancelled else { return }
+                for waiter in store(page) { waiter.finish() }
+                if page?.items.count != Self.batchLimit { try? await Task.sleep(for: Self.pause) }
+            }
+        }
+    }
+
+    /// Returns the next events, or none after the wait.
+    func read(after cursor: FeedCursor, for consumer: String, waitSeconds: Int) async throws -> FeedWindow.Batch {
+        let (change, waiter) = AsyncStream.makeStream(of: Never.self)
+        let isAtEnd = state.withLock { state in
+            state.waiting[consumer] = waiter
+            return state.window?.end.text == cursor.text
+        }
+        if isAtEnd { _ = try await withTimeLimit(.seconds(waitSeconds)) { for await _ in change {} } }
+        if let batch = state.withLock({ $0.window })?.batch(after: cursor, limit: Self.batchLimit) {
+            state.withLock { $0.lastUse = .now }
+            return batch
+        }
+        let page = try await cluster.feed(after: cursor.text, waitSeconds: waitSeconds, limit: Self.batchLimit)
+        let batch = FeedWindow.Batch(
+            events: page.items, next: cursor.advanced(over: page.items, to: page.next),
+            hasUnavailableShards: page.hasUnavailableShards, hasMore: page.items.count == Self.batchLimit)
+        state.withLock { state in
+            state.ownReads += 1
+            guard state.window == nil, !batch.hasMore else { return }
+            state.window = FeedWindow(from: batch.next, capacity: Self.windowCapacity)
+            state.window?.hasUnavailableShards = page.hasUnavailableShards
+            state.lastUse = .now
+            openings.continuation.yield()
+        }
+        return batch
+    }
+
+    /// Returns the consumers to wake.
+    private func store(_ page: FeedPage?) -> [AsyncStream<Never>.Continuation] {
+        state.withLock { state in
+            state.sharedReads += 1
+            if let page, state.lastUse + Self.unusedLimit > .now {
+                state.window?.append(page.items, next: page.next)
+                state.window?.hasUnavailableShards = page.hasUnavailableShards
+            } else {
+                state.window = nil
+            }
+            defer { state.waiting = [:] }
+            return Array(state.waiting.values)
+        }
+    }
+
+    var metric: MetricFamily {
+        var reads = MetricFamily("tandem_apps_feed_reads_total", "Pages read for all consumers, or by one that lags.")
+        reads.add(state.withLock { $0.sharedReads }, ["reader": "shared"])
+        reads.add(state.withLock { $0.ownReads }, ["reader": "consumer"])
+        return reads
+    }
+}
