@@ -20,6 +20,7 @@ import sys, time
 from collections import deque
 
 sys.dont_write_bytecode = True
+from offer_announce import Announce
 from offer_change import Change
 from offer_consult import Consult
 from offer_exclusion import Exclusion
@@ -675,6 +676,15 @@ SUITE = {
     'bug: an old word about parking meets the next attempt': ('I12', dict(model=Park, bug_anyattempt=1)),
     'bug: work that is taken up again takes no room': ('I2', dict(model=Park, bug_resumed=1)),
     'bug: words about parking overtake each other': ('I12', dict(model=Park, bug_nofifo=1, L=2)),
+    # announcements only after a change, a request, a loss or a failover
+    'announcements without repetition': ('ok', dict(model=Announce)),
+    'bug: a lost announcement is not repeated': ('dead end', dict(model=Announce, without='gap')),
+    "bug: an agent's new leader does not announce": ('dead end', dict(model=Announce, without='agent leader')),
+    "bug: a queue's new leader does not ask": ('dead end', dict(model=Announce, without='queue leader')),
+    'bug: a dropped agent is not asked': ('dead end', dict(model=Announce, without='drop')),
+    'bug: an agent who is spoken for is not asked': ('dead end', dict(model=Announce, without='spokenFor')),
+    'bug: a snapshot with a low sequence is only ignored': ('dead end', dict(model=Announce, without='stale')),
+    'bug: a lost bid is not made up for': ('dead end', dict(model=Announce, without='waiting')),
 }
 SUITE_STATES = 2_000_000
 CONFIGS = {
