@@ -254,6 +254,9 @@ public protocol Entity: Sendable {
     static var dueCommand: Command { get }
     /// Returns the command that announces another shard's forced recovery, in which that shard's state was lost.
     static func recoveredCommand(_ shard: ShardID) -> Command
+    /// Returns the command to run when soft messages to these shards may have been lost. A new leader first runs it
+    /// with no shards. Nil for a kind without soft state.
+    static func repeatCommand(_ shards: [ShardID]) -> Command?
 }
 
 extension Entity {
@@ -269,6 +272,7 @@ extension Entity {
         return decision
     }
 
+    public static func repeatCommand(_ shards: [ShardID]) -> Command? { nil }
     public static var isLogged: Bool { true }
     public static var passivates: Bool { false }
     public var isGone: Bool { false }

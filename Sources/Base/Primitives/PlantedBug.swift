@@ -25,6 +25,8 @@ public enum PlantedBug: String, Sendable, CaseIterable {
     case lowestBid
     /// The agent is alerted for every offer, even with no capacity left.
     case overCapacity
+    /// Some announcements are lost before they get a number, so no gap reveals the loss.
+    case loseAnnouncement
 
     // The replicated log.
 

@@ -72,6 +72,10 @@ public struct AgentSoft: Sendable, Equatable {
         return report.length
     }
 
+    func isReportedUnknown(_ slot: AgentSlot) -> Bool {
+        !forgotten.isEmpty && forgotten[slot.ticket].flatMap { slot.work(attempt: $0.attempt) } != nil
+    }
+
     // MARK: signs of life
 
     /// The open sessions, each with the time at which it expires unless it is renewed.

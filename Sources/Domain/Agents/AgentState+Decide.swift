@@ -12,6 +12,7 @@ extension AgentState {
         }
         turn.soft.reservation.follow(turn.state.utilization, in: context)
         turn.announceIfChanged(since: self, reservation: soft.reservation)
+        turn.repeatSoonIfUnsettled()
         turn.publishStatus(changedFrom: self)
         soft = turn.soft
         context = turn.context
@@ -68,6 +69,7 @@ struct AgentTurn {
         case .view: return state.isConfigured ? .view(AgentView(state)) : .unknown
         case .configure(let settings): configure(settings)
         case .due: due()
+        case .repeatTo(let shards): repeatMessages(to: shards)
         case .recovered(let shard): recovered(shard)
         }
         return .done

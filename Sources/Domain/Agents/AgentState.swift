@@ -15,6 +15,7 @@ public struct AgentState: Entity, Equatable {
     public static var kind: EntityKind { .agent }
     public static var dueCommand: AgentCommand { .due }
     public static func recoveredCommand(_ shard: ShardID) -> AgentCommand { .recovered(shard) }
+    public static func repeatCommand(_ shards: [ShardID]) -> AgentCommand? { .repeatTo(shards) }
     public static func freshSoft() -> AgentSoft { AgentSoft() }
 
     /// How long a bid blocks a lower push: its own bid window, plus the one in which queues bid again after an award.
@@ -99,6 +100,7 @@ public struct AgentState: Entity, Equatable {
             }
         }
         if soft.announces(self) { due = Instant.earlier(due, soft.announceAt) }
+        due = Instant.earlier(due, soft.reservation.expiry)
         return Instant.earlier(due, Instant.earlier(connectionDue(soft), soft.reservation.next))
     }
 

@@ -161,7 +161,7 @@ extension AgentTurn {
 
     /// Repeats the soft messages, which can be lost: the free capacity, and `status?` for reserved and connected slots.
     private mutating func reannounce() {
-        soft.announceAt = context.nextAnnouncement
+        soft.announceAt = context.nextSweep(of: state.id)
         // Also announce zero capacity. A queue that missed it would push to an agent who only seems free.
         announce(to: soft.audience(state, at: context.now))
         repeatLossReports()
@@ -173,8 +173,7 @@ extension AgentTurn {
                     log(.freed(work.ticket, attempt: work.attempt, .off, wrapUp: nil))
                     continue
                 }
-                outgoing.append(
-                    .soft(QueueCommand.status(work.ticket, attempt: work.attempt, state.id), to: work.queue.key))
+                askStatus(of: work)
             case .awarded(let reservation):
                 if soft.lacksDeadline(slot) { soft.awardDeadlines[reservation] = context.now + AgentState.awardTimeout }
             case .wrapUp: break
@@ -182,10 +181,38 @@ extension AgentTurn {
         }
     }
 
+    private mutating func askStatus(of work: OfferedWork) {
+        outgoing.append(.soft(QueueCommand.status(work.ticket, attempt: work.attempt, state.id), to: work.queue.key))
+    }
+
+    /// Repeats `available` and `status?` to the queues on these shards, even if the agent is off queue.
+    mutating func repeatMessages(to shards: [ShardID]) {
+        let count = context.shardCount
+        let isMeant = { (queue: QueueID) in shards.contains(queue.entity.shard(of: count)) }
+        let queues = soft.audience(state, at: context.now).filter(isMeant)
+        if !queues.isEmpty { announce(to: queues) }
+        for slot in state.slots where isMeant(slot.queue) {
+            switch slot.state {
+            case .reserved(let work, _), .connected(let work, _): askStatus(of: work)
+            case .awarded, .wrapUp: break
+            }
+        }
+    }
+
+    /// Does not wait for the sweep while only repeats can free a slot: the agent is gone, or the ticket is unknown.
+    mutating func repeatSoonIfUnsettled() {
+        let areAllUnsettled = state.connectionState.isGone || context.planted == .agentClock
+        guard state.slots.contains(where: { !$0.isWrapUp && (areAllUnsettled || soft.isReportedUnknown($0)) }) else {
+            return
+        }
+        soft.announceAt = min(soft.announceAt, context.nextAnnouncement)
+    }
+
     /// - Parameter reservation: the medium reservation before this decision.
     mutating func announceIfChanged(since before: AgentState, reservation: MediumReservation) {
         let queuesChanged = state.settings.queues != before.settings.queues
         let skillsChanged = state.settings.skills != before.settings.skills
+        let rulesChanged = state.settings.version != before.settings.version && state.utilization != before.utilization
         let sharesChanged = renewShares()
         let (room, last) = (state.room(keptFor: soft.reservation.kept), before.room(keptFor: reservation.kept))
         // Work without weight leaves the remaining capacity unchanged, but counts for `spread`.
@@ -193,7 +220,7 @@ extension AgentTurn {
             !events.isEmpty && room == last && !room.isZero && state.capacity.count != before.capacity.count
         guard
             room != last || loadChanged || state.roomAlone != before.roomAlone || queuesChanged || skillsChanged
-                || sharesChanged
+                || sharesChanged || rulesChanged
                 || state.idleSince != before.idleSince || state.isAvailable != before.isAvailable
                 || soft.reservation.settled?.ticket != reservation.settled?.ticket
         else { return askForMore(room) }
@@ -204,7 +231,10 @@ extension AgentTurn {
             soft.forgetBids()
         }
         announce(to: soft.audience(state, at: context.now))
-        soft.announceAt = context.nextAnnouncement
+        // A change does not postpone the sweep, or a busy agent would never ask `status?`.
+        if !context.announcesOnlyChanges || soft.announceAt <= context.now {
+            soft.announceAt = context.nextAnnouncement
+        }
     }
 
     /// Recomputes the time shares if work has ended or the agent's queues may have changed.

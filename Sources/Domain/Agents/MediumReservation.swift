@@ -23,8 +23,11 @@ struct MediumReservation: Sendable, Equatable {
         let until: Instant
     }
 
-    /// A queue repeats its prospect in reply to each announcement of the agent.
+    /// A queue repeats its prospect at each review, and in reply to each announcement of the agent.
     private static let validity = ProtocolTiming.reannouncement * 3
+
+    /// When the first prospect expires, which can begin or end a reservation.
+    var expiry: Instant? { prospects.values.lazy.map(\.until).filter { $0 < .distantFuture }.min() }
 
     mutating func record(_ prospect: Prospect?, of queue: QueueID, in context: DecisionContext) {
         let until = context.hasInstantDelivery ? .distantFuture : context.now + Self.validity

@@ -20,6 +20,7 @@ extension QueueState {
         let reply = turn.take(command)
         if !turn.awaited.isEmpty { turn.bidToAwaited() }
         if context.hasInstantDelivery { turn.sendProspects() }
+        turn.scheduleReview()
         self = turn.state
         soft = turn.view
         context = turn.context
@@ -58,6 +59,7 @@ struct QueueTurn {
 
     /// Asks these agents to announce their availability.
     mutating func ask(_ agents: [AgentID]) {
+        view.unconfirmed.formUnion(agents)
         for agent in agents { outgoing.append(.soft(AgentCommand.announce(state.id), to: agent.key)) }
     }
 
@@ -357,6 +359,7 @@ struct QueueTurn {
     private mutating func recovered(_ shard: ShardID) {
         let count = context.shardCount
         view.forget { $0.entity.shard(of: count) == shard }
+        view.unconfirmed.formUnion(state.roster.agents.filter { $0.entity.shard(of: count) == shard })
         var returning: [QueuedTicket] = []
         for queued in state.tickets.values.sorted(by: { $0.ticket < $1.ticket }) {
             if queued.ticket.conversation.entity.shard(of: count) == shard {

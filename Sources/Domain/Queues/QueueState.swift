@@ -15,6 +15,8 @@ public struct QueueState: Entity, Equatable {
     public static var kind: EntityKind { .queue }
     public static var dueCommand: QueueCommand { .due }
     public static func recoveredCommand(_ shard: ShardID) -> QueueCommand { .recovered(shard) }
+    /// A queue repeats by its own timer, which any decision of a new leader starts.
+    public static func repeatCommand(_ shards: [ShardID]) -> QueueCommand? { shards.isEmpty ? .due : nil }
     public static func freshSoft() -> QueueView { QueueView() }
 
     /// How long the queue waits for an agent's reply to `reserve` or `granted` (offer-protocol section 4).
@@ -71,7 +73,8 @@ public struct QueueState: Entity, Equatable {
 
     public func nextDue(soft: QueueView) -> Instant? {
         Instant.earlier(
-            Instant.earlier(timers.earliest, soft.retryAt), Instant.earlier(soft.askAt, reranking?.value.due))
+            Instant.earlier(timers.earliest, soft.retryAt),
+            Instant.earlier(Instant.earlier(soft.askAt, soft.reviewAt), reranking?.value.due))
     }
 
     /// Returns a conversation's tickets, oldest first: its own, and those of further participants.

@@ -17,6 +17,7 @@ extension QueueTurn {
         if isAll, let retryAt = view.retryAt, retryAt <= context.now { pushAgain() }
         if !isAll || !view.overdue.isEmpty { view.retryAt = context.now }
         rerankIfDue()
+        if let reviewAt = view.reviewAt, reviewAt <= context.now { review() }
     }
 
     private mutating func passTime(for expired: [Ticket], in present: QueuedTicket.State) {

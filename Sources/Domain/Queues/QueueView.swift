@@ -1,4 +1,4 @@
-internal import Primitives
+package import Primitives
 
 /// A queue's view of its agents. It is soft state and never logged: a failover discards it, and the new leader asks all
 /// members to announce themselves.
@@ -45,6 +45,12 @@ public struct QueueView: Sendable, Equatable {
     package var ticketsPerSlice = Reranking.sliceLimit
     /// When this leader asked all members to announce themselves.
     var askedAt: Instant?
+    /// The agents whose entry may differ from their last announcement. They are asked until a newer snapshot arrives.
+    var unconfirmed: Set<AgentID> = []
+    /// When to run ``QueueTurn/review()``.
+    package var reviewAt: Instant?
+    /// The agents whom the current review has yet to visit.
+    var unreviewed: ArraySlice<AgentID> = []
 
     /// The retained part of an agent's last announcement.
     private struct Announcement: Sendable, Equatable {
@@ -80,7 +86,12 @@ public struct QueueView: Sendable, Equatable {
     /// - Returns: whether the snapshot was recorded and makes the agent a candidate.
     mutating func record(_ snapshot: AgentSnapshot, isMember: Bool, window: TimeSpan, at now: Instant) -> Bool {
         let known = announcements[snapshot.agent]
-        if let known, known.sequence >= snapshot.sequence { return false }
+        if let known, known.sequence >= snapshot.sequence {
+            // The snapshot may be the newer one, from a new leader whose clock is behind.
+            unconfirmed.insert(snapshot.agent)
+            return false
+        }
+        if !unconfirmed.isEmpty { unconfirmed.remove(snapshot.agent) }
         let listing =
             snapshot.isAvailable ? Listing(skills: snapshot.skills, share: snapshot.timeShare, isMember: isMember) : nil
         announcements[snapshot.agent] = Announcement(sequence: snapshot.sequence, listing: listing)
@@ -123,6 +134,7 @@ public struct QueueView: Sendable, Equatable {
     mutating func reserveTentatively(_ agent: AgentID, _ media: MediaType, on sequence: Instant) {
         if let last = announcements[agent], last.sequence <= sequence {
             shared.reserveTentatively(agent, media, on: sequence)
+            unconfirmed.insert(agent)
         }
     }
 
@@ -150,13 +162,17 @@ public struct QueueView: Sendable, Equatable {
     }
 
     /// Removes the agent from the candidates until it sends a newer snapshot.
-    mutating func drop(_ agent: AgentID) { pool.leave(agent) }
+    mutating func drop(_ agent: AgentID) {
+        if pool[agent] != nil { unconfirmed.insert(agent) }
+        pool.leave(agent)
+    }
 
     /// Marks an agent as away ahead of its own snapshot, because it did not respond or went off queue.
     mutating func lose(_ agent: AgentID) {
         pool.leave(agent)
         unlist(agent)
         away.insert(agent)
+        unconfirmed.insert(agent)
     }
 
     private mutating func unlist(_ agent: AgentID) {

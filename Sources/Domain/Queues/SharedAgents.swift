@@ -39,7 +39,7 @@ struct SharedAgents: Sendable, Equatable {
         if sequence >= pushes[agent]?.sequence ?? sequence { pushes[agent] = Push(sequence: sequence, media: media) }
     }
 
-    /// A newer snapshot supersedes a push, whatever its outcome. The agent sends one every two seconds.
+    /// A newer snapshot supersedes a push, whatever its outcome. The queue asks for one if none comes.
     mutating func record(_ snapshot: AgentSnapshot) {
         guard !pushes.isEmpty, let push = pushes[snapshot.agent], push.sequence < snapshot.sequence else { return }
         pushes[snapshot.agent] = nil

@@ -4,6 +4,8 @@ public enum ProtocolLimits {
     public static let slots = 1_000
     /// Queues that notify each other about a shared agent. Further queues get updates only from the agent.
     public static let sharedQueues = 64
+    /// Shards that one command names.
+    public static let shards = 65_536
     /// Participants of a conversation besides its owner, and separately its listeners.
     public static let participants = 20
     /// Reasons for supervisors' interventions that one conversation stores.

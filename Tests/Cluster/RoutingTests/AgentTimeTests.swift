@@ -130,17 +130,6 @@ import Testing
         #expect(agent.state.idleSince == since)
     }
 
-    @Test func `an agent with room says so again every two seconds, and asks after work in hand`() {
-        var agent = Bench.agent()
-        agent.reserved(agent.work(media: .chat))
-        var said = agent.passTime()
-        let first = agent.now
-        said = agent.passTime()
-        #expect(agent.now - first <= .milliseconds(2_001))
-        #expect(said.announced == ["sales"])
-        #expect(said.softToQueues.contains(Word("sales", .status(Ticket("c1"), attempt: 1, ann))))
-    }
-
     @Test func `the queue's answer to status frees or connects`() {
         var agent = Bench.agent()
         agent.reserved(agent.work())

@@ -11,6 +11,7 @@ struct Bench<E: Entity & Equatable> where E.Event: Equatable {
     private(set) var state: E
     var soft = E.freshSoft()
     var sealer: any Sealer = NoSealer()
+    var format = FormatVersion.newest
     var now = Instant(microseconds: 1_760_000_000_000_000)
     private let key: String
     private var random: SeededRandom
@@ -31,9 +32,10 @@ struct Bench<E: Entity & Equatable> where E.Event: Equatable {
         given += 1
         // Now and then another replica takes over what the snapshot of this moment says.
         if given % 40 == 1 { replica = Replica(state, key: key, soft: soft) }
-        var context = DecisionContext(now: now, random: random, shardCount: Self.shardCount, sealer: sealer)
+        var context = DecisionContext(
+            now: now, random: random, shardCount: Self.shardCount, sealer: sealer, format: format)
         let decision = state.decide(command, soft: &soft, in: &context)
-        replica?.follow(command, random: random, sealer: sealer, decision, at: now)
+        replica?.follow(command, random: random, sealer: sealer, format: format, decision, at: now)
         random = context.random
         var writer = ByteWriter()
         writer.write(decision.events)
@@ -52,10 +54,17 @@ struct Bench<E: Entity & Equatable> where E.Event: Equatable {
 
     mutating func wait(_ length: TimeSpan) { now = now + length }
 
+    /// The next timer other than a queue's review, which never stops here because no agent replies.
+    var nextDue: Instant? {
+        guard let queue = state as? QueueState, var view = soft as? QueueView else { return state.nextDue(soft: soft) }
+        view.reviewAt = nil
+        return queue.nextDue(soft: view)
+    }
+
     /// Time goes on to the next timer, which is decided.
     @discardableResult
     mutating func passTime() -> Said<E> {
-        if let due = state.nextDue(soft: soft) { now = max(now, due) }
+        if let due = nextDue { now = max(now, due) }
         return give(E.dueCommand)
     }
 
@@ -93,10 +102,11 @@ private struct Replica<E: Entity & Equatable> where E.Event: Equatable {
 
     /// Decides the same command: everything said is what the original said.
     mutating func follow(
-        _ command: E.Command, random: SeededRandom, sealer: any Sealer, _ original: Decision<E>, at now: Instant
+        _ command: E.Command, random: SeededRandom, sealer: any Sealer, format: FormatVersion, _ original: Decision<E>,
+        at now: Instant
     ) {
         var context = DecisionContext(
-            now: now, random: random, shardCount: Bench<E>.shardCount, sealer: sealer)
+            now: now, random: random, shardCount: Bench<E>.shardCount, sealer: sealer, format: format)
         let decision = state.decide(command, soft: &soft, in: &context)
         #expect(decision.events == original.events)
         #expect(decision.reply.encoded == original.reply.encoded)

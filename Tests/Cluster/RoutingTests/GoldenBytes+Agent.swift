@@ -116,6 +116,8 @@ extension GoldenBytes {
           000400
         agent command tookOver
           1a0573616c657300c0c62d0000000000
+        agent command repeatTo
+          1b0105000000
         agent reply done
           00
         agent reply unknown

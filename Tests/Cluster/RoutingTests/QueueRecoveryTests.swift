@@ -84,7 +84,7 @@ import Testing
         let said = queue.give(.recovered(shard(ann.entity)))
         #expect(said.toAgents.isEmpty)
         #expect(queue.order == ["c1"])
-        #expect(queue.state.nextDue(soft: queue.soft) == nil)
+        #expect(queue.nextDue == nil)
         #expect(queue.give(.acceptOffer(work.offer, ann)).reply == .gone)
         let next = queue.give(.award(work.ticket, reservation: 1, media: .chat, queue.snapshot("ben")))
         #expect(next.offered(to: "ben")?.attempt == 2)

@@ -109,7 +109,7 @@ import Testing
         queue.wait(.milliseconds(500))
         queue.give(.ringing(work.ticket, attempt: work.attempt, ann))
         #expect(queue.state("c1") == .alerting)
-        #expect(queue.state.nextDue(soft: queue.soft) == queue.now + .seconds(30))
+        #expect(queue.nextDue == queue.now + .seconds(30))
     }
 
     @Test func `a refusal puts the ticket back and the agent stays out until it says something newer`() throws {
@@ -142,7 +142,7 @@ import Testing
         let said = queue.give(.release(work.ticket, attempt: 1, ann))
         #expect(said.toAgents.isEmpty)
         #expect(queue.order == ["c1"])
-        #expect(queue.state.nextDue(soft: queue.soft) == nil)
+        #expect(queue.nextDue == nil)
     }
 
     @Test(arguments: [false, true]) func `an agent gone off queue frees without consequence`(_ rings: Bool) throws {
@@ -172,10 +172,10 @@ import Testing
         var queue = Bench.queue("ann", "ben")
         queue.give(.available(queue.snapshot("ann"), awards: 0))
         #expect(queue.enqueue("c1").toAgents.isEmpty)
-        let due = try #require(queue.state.nextDue(soft: queue.soft))
+        let due = try #require(queue.nextDue)
         #expect(due - queue.now < ProtocolTiming.bidWindow)
         #expect(queue.passTime().offered(to: "ann")?.ticket == Ticket("c1"))
-        #expect(queue.state.nextDue(soft: queue.soft) == queue.now + QueueState.answerTime)
+        #expect(queue.nextDue == queue.now + QueueState.answerTime)
     }
 
     @Test func `a word that says nothing new opens no window again`() throws {
@@ -254,13 +254,13 @@ import Testing
         #expect(said.toAgents == [Word("ann", .connected(work.ticket, attempt: 1))])
         #expect(said.toConversations == [Talk("c1", .connected(work.ticket, connection, attempts: []))])
         #expect(queue.state("c1") == .connected)
-        #expect(queue.state.nextDue(soft: queue.soft) == nil)
+        #expect(queue.nextDue == nil)
     }
 
     @Test func `the answer timer gives up after two seconds without RONA, and the agent leaves the view`() throws {
         var queue = Bench.queue("ann")
         let work = try queue.held()
-        #expect(queue.state.nextDue(soft: queue.soft) == queue.now + .seconds(2))
+        #expect(queue.nextDue == queue.now + .seconds(2))
         queue.wait(.milliseconds(1_999))
         #expect(queue.give(.due).saysNothing)
         let said = queue.passTime()

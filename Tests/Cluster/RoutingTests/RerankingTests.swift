@@ -37,7 +37,7 @@ import Testing
         #expect(queue.order == byPriority)
         // The old line is freed in as many.
         #expect(queue.finishSlices() == 5)
-        #expect(queue.state.nextDue(soft: queue.soft) == nil)
+        #expect(queue.nextDue == nil)
     }
 
     @Test func `what is offered by the old order comes back to its place in the new`() throws {
@@ -81,7 +81,7 @@ import Testing
         queue.setFactor(60)
         queue.slice()
         queue.failOver()
-        #expect(queue.state.nextDue(soft: queue.soft) != nil)
+        #expect(queue.nextDue != nil)
         queue.passTime()
         #expect(queue.order == byPriority)
     }

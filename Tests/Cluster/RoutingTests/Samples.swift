@@ -234,7 +234,7 @@ enum Samples {
         .configure(agentSettings), .due, .recovered(ShardID(5)), .prospect(sales, nil), .directCall(true),
         .wrapUpRequested(ticket, attempt: 3), .unknownConversation(ticket),
         .prospect(sales, Prospect(bid, waitingSince: time)), .tentativeBids(sales, [bid]),
-        .tookOver(sales, .voice, alerted: .seconds(3)),
+        .tookOver(sales, .voice, alerted: .seconds(3)), .repeatTo([ShardID(5)]),
     ]
     static var agentEvents: [AgentEvent] {
         var events: [AgentEvent] = [

@@ -123,7 +123,7 @@ import Testing
         _ = Self.enqueue(&bench, TargetedAgents(direct: ann))
         _ = Self.away(&bench, "ann")
         bench.give(.withdraw(Ticket("c1"), .end))
-        #expect(bench.passTime().softToAgents.isEmpty)
+        #expect(bench.passTime().softToAgents.map(\.key) == ["ben"], "only the silent member is asked again")
         bench.available("ben")
         let said = Self.enqueue(&bench, TargetedAgents(direct: ann), key: "c2")
         #expect(said.softToAgents == [To("ann", .announce(sales))])

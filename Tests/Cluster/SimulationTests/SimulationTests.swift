@@ -121,6 +121,42 @@ import Testing
     }
 }
 
+@Suite struct IdleAgentTests {
+    @Test(arguments: [false, true])
+    func `an idle agent with ten queues costs at most 40 bytes a second`(isUpgraded: Bool) async {
+        let agents = 60
+        let (empty, staffed) = await onThread {
+            (
+                IdleCentre(agents: 0, isUpgraded: isUpgraded).measureMinute(),
+                IdleCentre(agents: agents, isUpgraded: isUpgraded).measureMinute()
+            )
+        }
+        let bytes = (staffed.bytes - empty.bytes) / agents / 60
+        #expect(bytes <= 40)
+        let each = staffed.commands.filter { $0.key.hasPrefix("agent") || $0.key.hasPrefix("queue") }
+            .mapValues { Double($0) / Double(agents) }
+        #expect(each == ["agent command due": 1, "agent command here": 4, "queue command available": 10])
+    }
+
+    @Test(arguments: IdleCentre.Fault.allCases)
+    func `a lost announcement is repeated long before the sweep`(_ fault: IdleCentre.Fault) async throws {
+        let time = try #require(await onThread { IdleCentre(agents: 1).timeToOffer(after: fault) })
+        #expect(time <= .seconds(4))
+    }
+
+    #if !DEBUG
+        @Test func `an announcement that is lost unnoticed misses the deadline of I5`() async {
+            let isCaught = await onThread {
+                (1...UInt64(20)).contains { seed in
+                    let settings = SimulationRun.Settings(isFaultFree: true, planted: .loseAnnouncement)
+                    return SimulationRun(seed: seed, settings: settings).run().violation?.hasPrefix("I5") == true
+                }
+            }
+            #expect(isCaught)
+        }
+    #endif
+}
+
 /// Runs one long computation on a thread of its own: on the shared pool it would hold up every test beside it.
 private func onThread<Result: Sendable>(_ work: @escaping @Sendable () -> Result) async -> Result {
     await withCheckedContinuation { continuation in

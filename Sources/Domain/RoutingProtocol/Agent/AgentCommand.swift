@@ -46,6 +46,8 @@ public enum AgentCommand: EntityCommand, Equatable {  // wire: since=23
     indirect case configure(AgentSettings)  // wire: tag=13
     case due  // wire: tag=14
     case recovered(ShardID)  // wire: tag=15
+    /// Soft messages to these shards may have been lost.
+    case repeatTo([ShardID])  // wire: tag=27 since=25 0.limit=ProtocolLimits.shards
 
     /// The session number of a single request, which keeps the agent connected only until its last session closes.
     public static let noSession = UInt64.max

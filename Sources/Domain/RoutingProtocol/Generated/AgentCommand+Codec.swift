@@ -95,6 +95,11 @@ extension AgentCommand {
         case .recovered(let value0):
             writer.write(15 as UInt8)
             writer.write(value0.number)
+        case .repeatTo(let value0):
+            writer.require(.v25)
+            writer.write(27 as UInt8)
+            writer.writeCount(value0.count)
+            for value in value0 { writer.write(value.number) }
         }
     }
 
@@ -140,6 +145,9 @@ extension AgentCommand {
         case 13: self = .configure(try reader.read())
         case 14: self = .due
         case 15: self = .recovered(ShardID(try reader.read(UInt32.self)))
+        case 27:
+            self = .repeatTo(
+                try reader.readElements(limit: ProtocolLimits.shards) { (reader) throws(WireError) in ShardID(try reader.read(UInt32.self)) })
         case let tag: throw .unknownTag("agent command", Int(tag))
         }
     }

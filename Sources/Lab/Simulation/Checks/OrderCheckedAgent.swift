@@ -9,6 +9,7 @@ struct OrderCheckedAgent: Entity {
 
     static var kind: EntityKind { AgentState.kind }
     static var dueCommand: AgentCommand { AgentState.dueCommand }
+    static func repeatCommand(_ shards: [ShardID]) -> AgentCommand? { AgentState.repeatCommand(shards) }
     static func recoveredCommand(_ shard: ShardID) -> AgentCommand { AgentState.recoveredCommand(shard) }
     static func freshSoft() -> AgentSoft { AgentState.freshSoft() }
 

@@ -10,6 +10,7 @@ struct OrderCheckedQueue: Entity {
 
     static var kind: EntityKind { QueueState.kind }
     static var dueCommand: QueueCommand { QueueState.dueCommand }
+    static func repeatCommand(_ shards: [ShardID]) -> QueueCommand? { QueueState.repeatCommand(shards) }
     static func recoveredCommand(_ shard: ShardID) -> QueueCommand { QueueState.recoveredCommand(shard) }
 
     /// Uses slices so small that even a run's short waiting lists need several.

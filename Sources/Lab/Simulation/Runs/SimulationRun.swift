@@ -193,6 +193,7 @@ public struct SimulationRun {
         /// Only the first violation is stored. Periodic checks run alongside the final ones, and neither may clear the
         /// other's finding.
         private(set) var violation: String?
+        var waits = ProgressChecker()
 
         func report(_ found: String?) { violation = violation ?? found }
     }
@@ -321,6 +322,7 @@ public struct SimulationRun {
             let checker = InvariantChecker(
                 snapshot: snapshot, now: world.now, clockError: clockError, unparked: supervisor.unparked)
             state.report(foundWhileDeciding ?? checker.firstViolation())
+            state.report(state.waits.firstViolation(in: snapshot, of: cluster, clockError: clockError))
             state.report(WorkItemChecker(centre: centre).firstLateTimer(in: snapshot, clockError: clockError))
             if !nemesis.isCalm, !settings.isFaultFree, world.chance(200) { centre.snooper.guess(snapshot) }
             check(state)

@@ -279,7 +279,7 @@ final class SimulatedCluster: @unchecked Sendable {
     }
 
     /// Starts the check of guarantee 4 across queues. A message needs a commit and a link in each direction, and a lost
-    /// one is resent after two seconds. The guarantee holds only between shards that were undisturbed that long.
+    /// one is repeated within about three seconds. The guarantee holds only between shards that were undisturbed that long.
     ///
     /// - Parameter followed: the keys of entities whose decisions go into the trace.
     func watchOrder(following followed: Set<String>) {
@@ -289,20 +289,25 @@ final class SimulatedCluster: @unchecked Sendable {
             now: { [world] in world.now },
             isPrompt: { [self] one, other in
                 guard isQuick else { return false }
-                let map = self.map
-                // Consider every pair of nodes that may lead or vote, because a change of leader is a disruption too.
-                let nodes = Set(map.replicas(of: map.shard(of: one)) + map.replicas(of: map.shard(of: other)))
-                var trouble = nodes.compactMap { machines[$0]?.started }.max() ?? .zero
-                for entity in [one, other] {
-                    let shard = map.shard(of: entity)
-                    trouble = max(
-                        trouble, ledger.lastChange(of: shard), ledger.lastHeldUp(of: shard), placedAt[shard] ?? .zero)
-                }
-                for left in nodes {
-                    for right in nodes { trouble = max(trouble, network.lastTrouble(between: left, and: right)) }
-                }
-                return world.now - trouble > ProtocolTiming.reannouncement + .seconds(3)
+                return world.now - lastTrouble(between: one, and: other) > ProtocolTiming.reannouncement + .seconds(3)
             }, following: followed, show: { [world] in world.show($0) })
+    }
+
+    /// Returns when the shards of two entities, or the links between them, were last disrupted.
+    func lastTrouble(between one: EntityID, and other: EntityID) -> Instant {
+        let map = self.map
+        // Consider every pair of nodes that may lead or vote, because a change of leader is a disruption too.
+        let nodes = Set(map.replicas(of: map.shard(of: one)) + map.replicas(of: map.shard(of: other)))
+        var trouble = nodes.compactMap { machines[$0]?.started }.max() ?? .zero
+        for entity in [one, other] {
+            let shard = map.shard(of: entity)
+            trouble = max(
+                trouble, ledger.lastChange(of: shard), ledger.lastHeldUp(of: shard), placedAt[shard] ?? .zero)
+        }
+        for left in nodes {
+            for right in nodes { trouble = max(trouble, network.lastTrouble(between: left, and: right)) }
+        }
+        return trouble
     }
 
     /// Traces the groups without a leader, for a run that does not end.

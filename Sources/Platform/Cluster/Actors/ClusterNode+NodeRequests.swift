@@ -83,6 +83,7 @@ extension ClusterNode {
         case .settled(let number): settling.look(at: shardsInOrder, number) { respond(Self.flag($0)) }
         case .archived(let page): read(page, respond)
         case .archivedByLeader(let page): readAsLeader(page, respond)
+        case .softReceipt(let numbers, let sender): respond(softReceipt(for: numbers, from: sender).encoded)
         case .feedHeads: localFeedHeads { respond($0.encoded) }
         case .feed(let query): serve(query) { respond($0.encoded) }
         case .historyEntry(let shard, let entry): readHistory(entry, of: shard, respond)

@@ -51,13 +51,7 @@ extension ClusterNode: TransportDelegate {
             }
             calls.end(frame.request, result, from: peer)
         case .call: call(frame, from: peer)
-        case .soft where leads(frame, from: peer):
-            guard let shard = shard(frame.shard), let payload = try? CallPayload(decoding: frame.payload) else {
-                return
-            }
-            shard.enter {
-                $0.input { $0.soft(payload.entity, method: frame.method, payload.command, at: $1) }
-            }
+        case .soft: receiveSoft(frame, from: peer, isLeader: leads(frame, from: peer))
         case .stream where leads(frame, from: peer):
             guard let shard = shard(frame.shard), let payload = try? StreamPayload(decoding: frame.payload),
                 isHost(peer, payload.source)
@@ -72,7 +66,7 @@ extension ClusterNode: TransportDelegate {
             events.receive(frame, from: peer) { [self] target, frame in send(frame, to: target, on: .bulk) }
         case .raft, .beat, .beatAnswer, .snapshot, .snapshotAnswer: world.log.received(frame, from: peer)
         case .gossip: membership.received(frame, from: peer)
-        case .soft, .stream, .streamMark, .hello, .welcome, .refusal, .ping, .pong, .join, .joinAnswer: break
+        case .stream, .streamMark, .hello, .welcome, .refusal, .ping, .pong, .join, .joinAnswer: break
         }
     }
 

@@ -107,6 +107,7 @@ public final class ClusterNode: Sendable {
     /// Finds and fetches missing archive files, one shard at a time.
     let archiveRepair = ArchiveRepair()
     let settling = Settling()
+    let softLinks = Mutex(SoftLinks())
     let cachedFeedHeads = Mutex<(heads: EventPosition, time: Instant)?>(nil)
     private let links: Mutex<[NodeID: Set<LinkClass>]> = Mutex([:])
     let isStopped = Atomic<Bool>(false)
@@ -202,6 +203,7 @@ public final class ClusterNode: Sendable {
             guard let self, !isStopped.load(ordering: .relaxed) else { return }
             calls.expire(at: world.clock.now)
             for shard in shardsInOrder { shard.enter { $0.input { $0.tick(at: $1) } } }
+            checkSoftMessages()
             repairArchives()
             checkFounding()
             scheduleTick()
@@ -284,7 +286,7 @@ extension ClusterNode {
     }
 
     /// Sends a frame whose loss is harmless, because it is either retransmitted or optional.
-    private func sendBestEffort(_ frame: Frame, to leader: NodeID) {
+    func sendBestEffort(_ frame: Frame, to leader: NodeID) {
         if !send(frame, to: leader, on: .calls) { world.log.denied(frame.shard, by: leader, leader: nil) }
     }
 
@@ -297,7 +299,7 @@ extension ClusterNode {
         case .stream(let target, let payload): deliver(payload, to: target)
         case .mark(let target, let payload): deliver(payload, to: target)
         case .logAnnouncedEpochs: if let shard = shard(source) { logAnnouncedEpochs(of: [shard]) }
-        case .soft(let message): deliver(message)
+        case .soft(let message): deliver(message, from: source)
         case .notices(let index, let notices, let retained):
             let batch = EncodedBatch(shard: source, epoch: epoch, index: index, notices: notices)
             events.publish(batch, retained: retained) { peer, frame in _ = self.send(frame, to: peer, on: .bulk) }
@@ -355,18 +357,6 @@ extension ClusterNode {
             return shard.executor.loop.execute { shard.enter { $0.input { $0.acknowledged(payload, at: $1) } } }
         }
         sendBestEffort(Frame(.streamMark, shard: target, payload: payload.encoded), to: leader)
-    }
-
-    private func deliver(_ message: Outgoing) {
-        let target = settings.map.shard(of: message.target)
-        guard let leader = leader(of: target) else { return }
-        if leader == id, let shard = shard(target) {
-            return shard.executor.loop.execute {
-                shard.enter { $0.input { $0.soft(message.target, method: message.method, message.payload, at: $1) } }
-            }
-        }
-        let payload = CallPayload.encode(entity: message.target, command: message.payload)
-        sendBestEffort(Frame(.soft, method: message.method, shard: target, payload: payload), to: leader)
     }
 
     /// Retransmits the unacknowledged messages to these shards, after their leader has changed or its link is back.

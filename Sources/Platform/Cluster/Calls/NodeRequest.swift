@@ -31,6 +31,8 @@ enum NodeRequest: WireValue, Equatable {
     case feed(FeedQuery)
     /// The sealed state of an evicted entity, or no bytes if the node cannot read it. Format 24.
     case historyEntry(ShardID, UInt32)
+    /// Whether the soft messages with these numbers have arrived: a ``SoftReceipt``. Format 25.
+    case softReceipt(Range<UInt64>, sender: NodeID)
 
     func encode(into writer: inout ByteWriter) {
         switch self {
@@ -75,6 +77,12 @@ enum NodeRequest: WireValue, Equatable {
             writer.write(UInt8(32))
             writer.write(shard.number)
             writer.write(entry)
+        case .softReceipt(let numbers, let sender):
+            writer.require(.v25)
+            writer.write(UInt8(40))
+            writer.write(numbers.lowerBound)
+            writer.write(numbers.upperBound)
+            writer.write(sender.name)
         }
     }
 
@@ -96,6 +104,9 @@ enum NodeRequest: WireValue, Equatable {
         case 30: self = .feedHeads
         case 31: self = .feed(try reader.read())
         case 32: self = .historyEntry(ShardID(try reader.read(UInt32.self)), try reader.read(UInt32.self))
+        case 40:
+            let (first, end) = (try reader.read(UInt64.self), try reader.read(UInt64.self))
+            self = .softReceipt(first..<max(first, end), sender: NodeID(try reader.readString()))
         case let tag: throw .unknownTag("question to a node", Int(tag))
         }
     }

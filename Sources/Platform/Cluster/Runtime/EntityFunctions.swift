@@ -51,6 +51,7 @@ public import Primitives
     let make: @Sendable (String) -> AnyObject
     /// Decodes a command, or returns nil if the bytes are invalid.
     let command: @Sendable ([UInt8]) -> (any EntityCommand)?
+    let repeatCommand: @Sendable ([ShardID]) -> (any EntityCommand)?
     /// Whether a replica can read these events.
     let areReadable: @Sendable ([UInt8]) -> Bool
     let decide: Decide
@@ -72,6 +73,7 @@ public import Primitives
         method: UInt16, isLogged: Bool, passivates: Bool, hasPacedTimers: Bool, batchDelay: TimeSpan,
         make: @escaping @Sendable (String) -> AnyObject,
         command: @escaping @Sendable ([UInt8]) -> (any EntityCommand)?,
+        repeatCommand: @escaping @Sendable ([ShardID]) -> (any EntityCommand)?,
         areReadable: @escaping @Sendable ([UInt8]) -> Bool, decide: @escaping Decide,
         decideDue: @escaping @Sendable (AnyObject, UInt64, inout DecisionContext) -> CellDecision,
         decideRecovered: @escaping @Sendable (AnyObject, ShardID, UInt64, inout DecisionContext) -> CellDecision,
@@ -91,6 +93,7 @@ public import Primitives
         self.batchDelay = batchDelay
         self.make = make
         self.command = command
+        self.repeatCommand = repeatCommand
         self.areReadable = areReadable
         self.decide = decide
         self.decideDue = decideDue
@@ -122,6 +125,7 @@ extension EntityFunctions {
                 guard let command = try? E.Command(decoding: bytes) else { return nil }
                 return command
             },
+            repeatCommand: { E.repeatCommand($0) },
             areReadable: { bytes in
                 var reader = ByteReader(bytes)
                 return bytes.isEmpty || (try? reader.readList(E.Event.self)) != nil && reader.remaining == 0

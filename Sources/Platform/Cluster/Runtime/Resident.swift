@@ -87,6 +87,7 @@ extension ShardCore {
     func tick(at clock: Instant) {
         acknowledge()
         resendStalled(at: clock)
+        repeatSoftMessages(at: clock)
         ticks += 1
         giveUpOldOrphans()
         resumeRecoveries(at: clock)

@@ -244,6 +244,7 @@ extension ShardCore {
     private func lead(in term: UInt64, at clock: Instant) {
         if isLeading { follow() }
         self.term = term
+        softRepeats = SoftRepeats()
         overlay = ShardOverlay(over: state)
         if settings.planted == .loseTimersOnHandOff, state.epoch != 0 { forgetTimers() }
         if settings.planted == .forgetOutbox, state.epoch != 0 { state.streams.forgetOutboxes() }

@@ -143,6 +143,7 @@ final class ShardCore {
     var local = LocalMessages()
     /// The number of unacknowledged messages received from each shard.
     var unmarked: [ShardID: Int] = [:]
+    var softRepeats = SoftRepeats()
     var nextNumber: UInt64
     var orphans: ArraySlice<Orphan> = []
     /// The round of leadership confirmation in flight. `confirming` waits for it, and `unconfirmed` arrived after it

@@ -15,7 +15,7 @@ public enum FrameType: UInt8, Sendable {
     case stream = 6
     /// Acknowledges a stream's messages up to a sequence number.
     case streamMark = 7
-    /// A soft message, which may be lost, duplicated or delayed.
+    /// A soft message, which may be lost, duplicated or delayed. From format 25, `request` has its number.
     case soft = 8
     case ping = 9
     case pong = 10
