@@ -37,6 +37,9 @@ def test_live_and_alerts_cover_the_agents_after_the_first_page(centre, people, s
     expect(page.get_by_role("checkbox", name="Zoe Last")).to_be_checked()
     page.goto(f"{centre.url}/live/agents")
     expect(page.get_by_role("row", name="Zoe Last")).to_contain_text("0%")
+    expect(page.get_by_text("Showing 200 of 2,001")).to_be_visible()
+    page.get_by_role("searchbox").fill(ids[-1])
+    expect(page.get_by_role("row", name=ids[-1])).to_be_visible()
 
     waiting = enqueue(centre.queue("Unstaffed"))
     page.goto(f"{centre.url}/live/waiting?conversation={waiting}")

@@ -190,3 +190,16 @@ def test_a_wall_screen_has_no_actions_and_shows_when_it_is_out_of_date(centre, p
     expect(page.get_by_text("are not being updated")).to_be_visible()
     page.context.set_offline(False)
     expect(page.get_by_text("are not being updated")).to_be_hidden()
+
+
+def test_live_opens_on_an_instance_that_refuses_the_selection_of_agents(centre, people, sue):
+    centre.agent("Ann Lee", centre.queue())
+    page = people.signed_in(sue, "/live")
+    # The server refuses an unknown parameter as the previous release refuses this one.
+    page.route(
+        "**/wallboard?*", lambda route: route.continue_(url=route.request.url.replace("agentLimit", "unknownLimit"))
+    )
+
+    page.goto(f"{centre.url}/live/agents")
+
+    expect(page.get_by_role("row", name="Ann Lee")).to_be_visible()

@@ -100,3 +100,21 @@ def test_a_queue_longer_than_a_page_is_counted_and_ranked(centre, sue, enqueue):
     page = sue.api.get("/activity/interactions", queue=queue, limit=3)
     assert (page["total"], [item["position"] for item in page["items"]]) == (601, [1, 2, 3])
     assert listed(sue, queue=queue, mediaType="chat") == [oldest]
+
+
+def test_agents_are_selected_before_the_limit_and_listed_with_their_present_work(centre, sue):
+    chat = centre.chat(name="Zoe Lee")
+    for name in ("ann Lee", "Bob Ray"):
+        centre.agent(name, chat.queue)
+
+    def first(**query):
+        board = sue.api.get("/wallboard", queue=chat.queue, agentLimit=1, **query)
+        [agent] = board["agents"]
+        return board["agentMatches"], agent["name"], [work["state"] for work in agent["inHand"]]
+
+    assert first(agentSort="name") == (3, "ann Lee", [])
+    assert first(agentSort="-name", agentStatus="offline") == (2, "Bob Ray", [])
+    until_equal(lambda: first(agentSort="status", agentName="LEE"), (2, "Zoe Lee", ["connected"]))
+    until_equal(lambda: first(agentSort="-time"), (3, "Zoe Lee", ["connected"]))
+    chat.agent.api.post(f"{chat.path}/hold")
+    until_equal(lambda: first(agentSort="status"), (3, "Zoe Lee", ["held"]))

@@ -218,3 +218,17 @@ def test_a_reserved_agent_takes_an_inbound_call_during_a_campaign(dialer, calls)
     assert len(campaign.attempts()) == 1
     incoming.hang_up()
     dialer.call_to(second)
+
+
+def test_an_answered_call_passes_over_more_than_a_hundred_agents_without_a_phone(dialer, centre):
+    others = [centre.create("agents", f"Chat {number}", division=centre.division) for number in range(105)]
+    centre.admin.put(f"/queues/{dialer.queue}/members", {"items": [{"agent": agent} for agent in others]})
+    for agent in others:
+        centre.admin.put(f"/agents/{agent}/presence", {"presence": "available", "onQueue": True})
+    # Ann has been idle for the shortest time, so the queue alone would choose her last.
+    ann = dialer.agent("Ann")
+
+    dialer.campaign(dialer.numbers(1, 200), "progressive").start()
+
+    [conversation] = centre.conversations(dialer.queue, 1)
+    assert until(lambda: centre.offers_made(conversation), "an offer")[0][0] == ann.id

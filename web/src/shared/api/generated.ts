@@ -7513,6 +7513,7 @@ export type WaitingList = { asOf: string; items: WaitingConversation[]; total: n
 
 export type Wallboard = {
   agentCount: number;
+  agentMatches?: number | null;
   agents: LiveAgent[];
   agentsOnQueue?: number | null;
   asOf: string;
@@ -8238,7 +8239,7 @@ export type Routes = {
       response: ActivityCodeList;
     };
     "/activity-codes/{id}": { request: { path: { id: string } }; response: ActivityCode };
-    "/activity/agents": { request: { query?: { cursor?: string; queue?: string } }; response: AgentActivityList };
+    "/activity/agents": { request: { query?: { cursor?: string; ids?: string; queue?: string } }; response: AgentActivityList };
     "/activity/interactions": {
       request: {
         query?: {
@@ -9329,6 +9330,7 @@ export type Routes = {
           cursor?: string;
           from?: string;
           groupBy?: string;
+          ids?: string;
           limit?: number;
           queue?: string;
           to?: string;
@@ -9490,6 +9492,7 @@ export type Routes = {
       request: {
         query?: {
           agentLimit?: number;
+ agentName?: string; agentSort?: string; agentStatus?: string;
           from?: string;
           mediaType?: "voice" | "callback" | "chat" | "message" | "email" | "social" | "workitem";
           queue?: string;

@@ -10,6 +10,7 @@ export { basePath, type RequestOptions, randomId, request, type Versioned } from
 export { beginSession, ownDivisions, refreshSession, signOut, useSession } from "./session";
 export { bearerToken, sessionState } from "./sessionState";
 export { defaultTimeZone, organizationTimeZone } from "./timeZone";
+export { withNewParameters } from "./upgrade";
 export { upload } from "./upload";
 export { type Action, useAction } from "./useAction";
 export { type Loaded, useLoad } from "./useLoad";

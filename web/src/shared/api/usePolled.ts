@@ -7,7 +7,7 @@ export function usePolled<T>(
   key: readonly unknown[],
   pauseMs = 2000,
   options: { keepPrevious?: boolean } = {},
-): Loaded<T> {
+): Loaded<T> & { isCurrent: boolean } {
   const result = useLoad(load, key, options);
   const { loading, reload } = result;
   useEffect(() => {

@@ -1,6 +1,6 @@
 import peopleIcon from "icons/people.svg";
 import moreIcon from "icons/three-dots.svg";
-import { api, readPages, usePolled } from "../../../shared/api";
+import { api } from "../../../shared/api";
 import type { LiveAgent, LiveWork, PresenceInput, StatisticsRow, Wallboard } from "../../../shared/api/generated";
 import { Link, useQueryParameter } from "../../../shared/router";
 import { formatNumber } from "../../../shared/text";
@@ -18,7 +18,7 @@ import {
   toastError,
 } from "../../../shared/ui";
 import { Elapsed } from "./Elapsed";
-import { periodStart, useFilters, viewPath } from "./filters";
+import { viewPath } from "./filters";
 import {
   byName,
   hasText,
@@ -31,11 +31,10 @@ import {
   useCanSupervise,
 } from "./model";
 import { t } from "./texts";
+import { useAgentStatistics } from "./useAgentStatistics";
+import { agentRowLimit } from "./useBoard";
 
 type Row = LiveAgent & { statistics?: StatisticsRow };
-
-const rowLimit = 200;
-const statisticsPage = 1000;
 
 function figure(
   id: "handled" | "averageHandle" | "averageWrapUp" | "occupancy",
@@ -93,31 +92,28 @@ const columns: Column<Row>[] = [
   { ...figure("occupancy", (row) => row.occupancy, percent), hint: t("occupancyHint") },
 ];
 
-export function AgentsView({ board, onChange }: { board: Wallboard; onChange: () => void }) {
-  const { queue, period } = useFilters();
+interface AgentsViewProps {
+  board: Wallboard;
+  isSelecting: boolean;
+  onChange: () => void;
+}
+
+export function AgentsView({ board, isSelecting, onChange }: AgentsViewProps) {
   const [search] = useQueryParameter("q");
   const [status] = useQueryParameter("status");
   const [chosenSort, setSort] = useQueryParameter("sort");
   const sort = chosenSort || "status";
   const canSupervise = useCanSupervise();
-  // Nodes of an earlier release refuse a limit, so it is sent only where it is needed.
-  const limit = board.agentCount > statisticsPage ? statisticsPage : undefined;
-  const { data } = usePolled(
-    (signal) => {
-      const query = { groupBy: "agent", queue, from: periodStart(period), limit };
-      return readPages((cursor) => api.get("/statistics", { query: { ...query, cursor }, signal }));
-    },
-    [queue, period, limit],
-    15_000,
-  );
-  const statistics = new Map(data?.items.map((row) => [row.agent, row]));
+  const statistics = useAgentStatistics(board);
+  // An instance of the previous release does not filter.
   const rows: Row[] = board.agents
     .filter((agent) => hasText(agent.name, search) && (!status || statusOf(agent) === status))
     .sort(byName)
     .map((agent) => ({ ...agent, statistics: statistics.get(agent.id) }));
+  if (rows.length === 0 && isSelecting) return null;
   if (rows.length === 0) return <EmptyState icon={peopleIcon} title={t("noAgents")} description={t("noAgentsHint")} />;
-  const shown = sortRows(rows, columns, sort).slice(0, rowLimit);
-  const total = rows.length + board.agentCount - board.agents.length;
+  const shown = sortRows(rows, columns, sort).slice(0, agentRowLimit);
+  const total = rows.length + (board.agentMatches ?? board.agentCount) - board.agents.length;
   const actions: Column<Row> = {
     header: t("actions"),
     numeric: true,

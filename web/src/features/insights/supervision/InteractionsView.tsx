@@ -1,5 +1,6 @@
 import emptyIcon from "icons/check2-circle.svg";
-import { api, usePolled } from "../../../shared/api";
+import { useState } from "react";
+import { api, usePolled, withNewParameters } from "../../../shared/api";
 import type { Conversation, Wallboard } from "../../../shared/api/generated";
 import { useQueryParameter } from "../../../shared/router";
 import { formatNumber } from "../../../shared/text";
@@ -16,12 +17,20 @@ export function InteractionsView({ state, board }: { state: "waiting" | "connect
   const { queue, mediaType } = useFilters();
   const [selected] = useQueryParameter("conversation");
   const query = { state, queue, mediaType, limit: rowLimit };
-  const result = usePolled((signal) => api.get("/activity/interactions", { query, signal }), [query]);
+  const [names] = useState(() => new Map<string, string>());
+  const result = usePolled(
+    async (signal) => {
+      const list = await api.get("/activity/interactions", { query, signal });
+      await addOwnerNames(names, list.items, signal);
+      return list;
+    },
+    [query],
+  );
   const columns: Column<Conversation>[] = [
     { header: t("customer"), wide: true, cell: (row) => <Customer row={row} isSelected={row.id === selected} /> },
     { header: t("queue"), secondary: true, cell: (row) => nameIn(board.queues, row.queue) },
     ...(selected ? [] : [channel]),
-    ...(state === "waiting" ? waitingColumns : connectedColumns(board)),
+    ...(state === "waiting" ? waitingColumns : connectedColumns(names)),
   ];
   return (
     <WhenLoaded result={result}>
@@ -44,6 +53,16 @@ export function InteractionsView({ state, board }: { state: "waiting" | "connect
   );
 }
 
+/** An agent whom the user may not see keeps the id as the name. */
+async function addOwnerNames(names: Map<string, string>, conversations: Conversation[], signal: AbortSignal) {
+  const unknown = conversations.flatMap(({ owner }) => (owner && !names.has(owner) ? owner : []));
+  if (unknown.length === 0) return;
+  const { items } = await withNewParameters({ ids: unknown.join(",") }, (query) =>
+    api.get("/activity/agents", { query, signal }),
+  );
+  for (const id of unknown) names.set(id, nameIn(items, id));
+}
+
 const channel: Column<Conversation> = {
   header: t("channel"),
   secondary: true,
@@ -62,11 +81,11 @@ const waitingColumns: Column<Conversation>[] = [
   { header: t("wait"), numeric: true, cell: ({ waitingSince }) => <Elapsed since={waitingSince} /> },
 ];
 
-function connectedColumns(board: Wallboard): Column<Conversation>[] {
+function connectedColumns(names: ReadonlyMap<string, string>): Column<Conversation>[] {
   const since = ({ segments }: Conversation) =>
     segments.find(({ role, state }) => role === "owner" && state === "connected")?.connectedAt;
   return [
-    { header: t("agent"), cell: ({ owner }) => nameIn(board.agents, owner) },
+    { header: t("agent"), cell: ({ owner }) => (owner ? names.get(owner) : t("none")) },
     { header: t("state"), secondary: true, cell: ({ state }) => t(`state.${state}`) },
     { header: t("duration"), numeric: true, secondary: true, cell: (row) => <Elapsed since={since(row)} /> },
   ];

@@ -1,7 +1,7 @@
 import fullScreenIcon from "icons/arrows-fullscreen.svg";
 import emergencyIcon from "icons/exclamation-octagon.svg";
 import { useState } from "react";
-import { api, usePolled, useSession } from "../../../shared/api";
+import { useSession } from "../../../shared/api";
 import type { Wallboard } from "../../../shared/api/generated";
 import { navigate, usePath, useQueryParameter } from "../../../shared/router";
 import { NotFoundPage } from "../../../shared/shell";
@@ -12,16 +12,16 @@ import { ConversationPanel } from "./conversation/ConversationPanel";
 import { EmergencyBanner, EmergencyDialog, useServiceLines } from "./Emergency";
 import { FilterBar } from "./FilterBar";
 import { Freshness } from "./Freshness";
-import { periodStart, useFilters, type View, viewPath, views } from "./filters";
+import { type View, viewPath, views } from "./filters";
 import { InteractionsView } from "./InteractionsView";
 import { useCanSupervise } from "./model";
 import { t } from "./texts";
+import { useBoard } from "./useBoard";
 import { enterFullScreen, FullScreen } from "./wallboard/FullScreen";
 import { WallboardView } from "./wallboard/WallboardView";
 import "./LivePage.css";
 
 const tabs = views.map((id) => ({ id, label: t(`view.${id}`) }));
-const allAgents = 100_000;
 
 export function LivePage() {
   const name = usePath().split("/")[2] || "wallboard";
@@ -30,24 +30,17 @@ export function LivePage() {
 }
 
 function Live({ view }: { view: View }) {
-  const { queue, mediaType, period } = useFilters();
   const [conversation, setConversation] = useQueryParameter("conversation");
   const [screen] = useQueryParameter("screen");
   const [isEmergencyOpen, setEmergencyOpen] = useState(false);
   const openEmergency = useCanSupervise() ? () => setEmergencyOpen(true) : undefined;
   const canConfigure = useSession().permissions.includes("thresholds.manage");
   const lines = useServiceLines();
-  const query = {
-    queue,
-    mediaType: view === "agents" || view === "continuity" ? undefined : mediaType,
-    agentLimit: view === "agents" || view === "connected" ? allAgents : 0,
-  };
-  const board = usePolled(
-    (signal) => api.get("/wallboard", { query: { ...query, from: periodStart(period) }, signal }),
-    [query, period],
-  );
+  const board = useBoard(view);
   const content = (
-    <WhenLoaded result={board}>{(data) => <Content view={view} board={data} reload={board.reload} />}</WhenLoaded>
+    <WhenLoaded result={board}>
+      {(data) => <Content view={view} board={data} isSelecting={board.isSelecting} reload={board.reload} />}
+    </WhenLoaded>
   );
   if (screen === "full")
     return (
@@ -88,7 +81,14 @@ function Live({ view }: { view: View }) {
   );
 }
 
-function Content({ view, board, reload }: { view: View; board: Wallboard; reload: () => void }) {
+interface ContentProps {
+  view: View;
+  board: Wallboard;
+  isSelecting: boolean;
+  reload: () => void;
+}
+
+function Content({ view, board, isSelecting, reload }: ContentProps) {
   return (
     <>
       <Freshness asOf={board.asOf} />
@@ -99,7 +99,7 @@ function Content({ view, board, reload }: { view: View; board: Wallboard; reload
       )}
       {view === "wallboard" && <WallboardView board={board} />}
       {(view === "waiting" || view === "connected") && <InteractionsView state={view} board={board} />}
-      {view === "agents" && <AgentsView board={board} onChange={reload} />}
+      {view === "agents" && <AgentsView board={board} isSelecting={isSelecting} onChange={reload} />}
       {view === "continuity" && <ContinuityView />}
     </>
   );

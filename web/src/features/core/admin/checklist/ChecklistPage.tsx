@@ -10,6 +10,8 @@ import { t } from "./texts";
 import "./ChecklistPage.css";
 
 const refreshMilliseconds = 3000;
+/** Each reading lists all agents and users, so a large centre is read less often. */
+const millisecondsPerPerson = 6;
 const furtherKinds = [
   "organization",
   "schedules",
@@ -27,7 +29,7 @@ export function ChecklistPage() {
       return last.current;
     },
     [],
-    refreshMilliseconds,
+    Math.max(refreshMilliseconds, (last.current?.peopleRead ?? 0) * millisecondsPerPerson),
   );
   return (
     <Page title={t("title")}>

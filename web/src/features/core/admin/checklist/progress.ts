@@ -11,6 +11,8 @@ export interface Progress {
   /** The queue to add a member to, if there are agents who can sign in. */
   unstaffedQueue?: string;
   username?: string;
+  /** The agents and users that were read. */
+  peopleRead?: number;
 }
 
 /** The most queues in which an answered chat is looked for. */
@@ -63,6 +65,7 @@ export async function readProgress(signal: AbortSignal): Promise<Progress> {
   return {
     done: steps.filter((step) => isDone[step]),
     deployment,
+    peopleRead: agents.length + users.length,
     unstaffedQueue: people.length > 0 ? target[0] : undefined,
     username: members[0] && usernames.get(members[0].id),
   };

@@ -1,5 +1,12 @@
 import type { ReactNode } from "react";
-import { api, errorMessage, type Loaded, organizationTimeZone, usePolled } from "../../../../shared/api";
+import {
+  api,
+  errorMessage,
+  type Loaded,
+  organizationTimeZone,
+  usePolled,
+  withNewParameters,
+} from "../../../../shared/api";
 import type { DashboardWidget, ReportColumn, Wallboard } from "../../../../shared/api/generated";
 import { Banner, describePeriod, FigureTile, localTimeZone, Skeleton } from "../../../../shared/ui";
 import { mostRows, runQuery, useReports } from "../context";
@@ -17,7 +24,8 @@ const liveRefreshMs = 5000;
 export function useWallboard(widgets: readonly DashboardWidget[]): Loaded<Wallboard | undefined> {
   const isNeeded = widgets.some(({ display }) => liveMetrics[display]);
   return usePolled(
-    async (signal) => (isNeeded ? api.get("/wallboard", { query: { agentLimit: 0 }, signal }) : undefined),
+    async (signal) =>
+      isNeeded ? withNewParameters({ agentLimit: 0 }, (query) => api.get("/wallboard", { query, signal })) : undefined,
     [isNeeded],
     liveRefreshMs,
   );
