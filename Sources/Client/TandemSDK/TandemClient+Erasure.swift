@@ -12,6 +12,7 @@ public struct ErasedCustomer: Decodable, Sendable {
     public let id: String
     /// The email addresses, phone numbers, handles and external ids that the customer had, also in their other spellings.
     public let identifiers: [String]
+    public let requestedAt: Date
 }
 
 /// An erasure that waits for a participant's confirmation.
@@ -27,6 +28,13 @@ extension TandemClient {
     @discardableResult
     public func eraseCustomer(_ id: String, includesMerged: Bool = true) async throws -> ClusterOperation {
         let target = Self.target(["customers", id], query: ["merged": includesMerged ? nil : "false"])
+        return try Self.decode(try await send("DELETE", target))
+    }
+
+    /// Starts to erase an unmerged customer's profile and journey, and unlinks its conversations. Needs version floor 3.
+    @discardableResult
+    public func eraseCustomerKeepingConversations(_ id: String) async throws -> ClusterOperation {
+        let target = Self.target(["customers", id], query: ["merged": "false", "conversations": "keep"])
         return try Self.decode(try await send("DELETE", target))
     }
 

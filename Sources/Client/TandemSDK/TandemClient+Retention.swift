@@ -26,6 +26,10 @@ extension TandemClient {
         let id: String
     }
 
+    private struct ProtectionTransfer: Decodable {
+        let revision: Int
+    }
+
     public func heldCustomers() async throws -> [HeldCustomer] { try await allPages(["legal-holds"]) }
 
     /// Returns the ids of the conversations and work items that are protected or belong to a held customer.
@@ -40,9 +44,17 @@ extension TandemClient {
         let _: Empty = try Self.decode(try await send(isProtected ? "PUT" : "DELETE", target))
     }
 
+    /// Returns the number to read before sending all protections, for ``confirmProtections(revision:)``.
+    public func protectionRevision() async throws -> Int {
+        let transfer: ProtectionTransfer = try await get(["legal-holds", "protections"])
+        return transfer.revision
+    }
+
     /// Lets retention begin in a cluster that waits for the applications' protections. Needs version floor 3.
-    public func confirmProtections() async throws {
-        try await post(["legal-holds", "confirm-protections"], Empty(), as: Empty.self)
+    /// It is refused with 409 if a restore has added conversations since the revision.
+    public func confirmProtections(revision: Int) async throws {
+        let target = Self.target(["legal-holds", "confirm-protections"], query: ["revision": "\(revision)"])
+        let _: Empty = try Self.decode(try await send("POST", target))
     }
 
     public func storage(previewingDays days: Int? = nil) async throws -> [StoredData] {

@@ -53,6 +53,11 @@ public struct ErasureDriver: Sendable {
     private func advance(_ order: Order?) async throws -> Order? {
         let list = try await system.erasures.pending()
         let pending = list.erasures
+        for customer in list.keepingConversations where try await !isHeld([customer]) {
+            for id in try await linkedConversations(of: customer) {
+                _ = try await system.conversation(id).unlink(from: customer, dropping: [])
+            }
+        }
         for erasure in pending where erasure.stage == .purging {
             guard try await isKnown(erasure.customers) else { continue }
             try await system.erasures.recordProgress(erasure.number, .erasing, openConversations: 0)
@@ -62,7 +67,7 @@ public struct ErasureDriver: Sendable {
             guard try await !isHeld(erasure.customers) else { continue }
             var open: Set<ConversationID> = []
             for customer in erasure.customers {
-                guard let own = try await erase(customer, in: erasure.number, with: pending.flatMap(\.customers)) else {
+                guard let own = try await erase(customer, in: erasure.number, of: list) else {
                     break erasing
                 }
                 // Delete the keys last: new keys are created only for a customer that exists.
@@ -104,14 +109,33 @@ public struct ErasureDriver: Sendable {
     }
 
     /// Erases a customer's data from its conversations, and then the customer itself.
-    /// - Parameter others: all customers with a pending erasure.
+    /// - Parameter list: all pending erasures.
     /// - Returns: the conversations that are still open; the customer is not erased until they have ended. Nil if the
     ///   list cannot retain more identifiers until participants confirm earlier erasures.
     private func erase(
-        _ id: CustomerID, in erasure: UInt64, with others: [CustomerID]
+        _ id: CustomerID, in erasure: UInt64, of list: ErasureReply
     ) async throws -> Set<ConversationID>? {
         let customer = system.customer(id)
         guard let view = try await customer.view() else { return [] }
+        let isWhole = !list.keepingConversations.contains(id)
+        if isWhole {
+            let open = try await eraseConversations(of: view, with: list.erasures.flatMap(\.customers))
+            guard open.isEmpty else { return open }
+        }
+        // Read again, because the profile can change while its conversations are erased.
+        if node.format >= .v25, let identifiers = try await customer.view()?.identifiers {
+            guard try await system.erasures.retain(isWhole ? identifiers : [], of: id, for: erasure) else { return nil }
+        }
+        try await customer.erase()
+        return []
+    }
+
+    /// - Parameter others: all customers with a pending erasure.
+    /// - Returns: the conversations that are still open.
+    private func eraseConversations(
+        of view: CustomerView, with others: [CustomerID]
+    ) async throws -> Set<ConversationID> {
+        let id = view.id
         var open: Set<ConversationID> = []
         let (named, begun) = try await conversations(of: view)
         // A conversation that started in this journey can be anonymous, if it was restored from a backup taken before
@@ -126,11 +150,6 @@ public struct ErasureDriver: Sendable {
         for conversation in named.union(anonymous).sorted() where node.format >= .v24 {
             if try await system.copy(of: conversation) == nil { try await system.erasures.reportMissing(conversation) }
         }
-        // Read again, because the profile can change while its conversations are erased.
-        if node.format >= .v25, let identifiers = try await customer.view()?.identifiers {
-            guard try await system.erasures.retain(identifiers, of: id, for: erasure) else { return nil }
-        }
-        try await customer.erase()
         return []
     }
 

@@ -7,7 +7,7 @@ public struct RetentionDriver: Sendable {
     private struct ProtectionsAwaited: Error, CustomStringConvertible {
         let description =
             "expired conversations and journeys are kept until tandem-apps has sent its protections, "
-            + "which needs version floor 3 and all its instances upgraded"
+            + "which needs version floor 3, all its instances upgraded, and no unfinished restore"
     }
 
     /// Within these bounds, a pause is four times as long as the round before it.

@@ -29,12 +29,15 @@ public enum ErasureCommand: EntityCommand, Equatable {  // wire: since=23
     // wire: tag=11 since=25 0.as=varint 2.limit=CustomerState.identifierLimit
     case retain(UInt64, CustomerID, [CustomerIdentifier])
     /// Returns all participants and a page of retained identifiers: those of these customers, or of all if none is
-    /// named.
+    /// named. It also returns their erasures.
     case retained([CustomerID], after: String)  // wire: tag=12 since=25 0.limit=RetainedIdentifiers.pageLimit
     /// Records that no disk has the identifiers that were released up to this step.
     case identifiersPurged(UInt64)  // wire: tag=13 since=25 0.as=varint
     /// Records whether the cluster has all protections that the applications store.
-    case setProtectionsComplete(Bool)  // wire: tag=14 since=25
+    /// It changes nothing if it names a revision other than the current one, which it returns.
+    case setProtectionsComplete(Bool, revision: UInt64?)  // wire: tag=14 since=25
+    /// Like `ask`, but the customers' conversations become anonymous instead of being erased.
+    case askKeepingConversations([CustomerID])  // wire: tag=15 since=25 0.limit=Erasure.customerLimit
 
     public typealias Reply = ErasureReply
     public static var kind: EntityKind { .erasures }
@@ -66,6 +69,7 @@ public enum ErasureEvent: WireValue, Equatable {  // wire: since=23
     case retained(UInt64, CustomerID, [CustomerIdentifier])
     case identifiersPurged(UInt64)  // wire: tag=8 since=25 0.as=varint
     case protectionsCompleteSet(Bool)  // wire: tag=9 since=25
+    case conversationsKept(UInt64)  // wire: tag=10 since=25 0.as=varint
 }
 
 public struct ErasureReply: EntityMessage, Equatable {  // wire: since=23
@@ -76,6 +80,11 @@ public struct ErasureReply: EntityMessage, Equatable {  // wire: since=23
     public var retained: [RetainedIdentifiers] = []  // wire: since=25 limit=RetainedIdentifiers.limit
     /// Set only in the reply to `pending`.
     public var areProtectionsComplete: Bool = false  // wire: since=25
+    /// Rises whenever a restore adds a conversation without its protection.
+    public var protectionRevision: UInt64 = 0  // wire: since=25 as=varint
+    /// The customers whose pending erasures all keep their conversations. Set only in the reply to `pending`.
+    // wire: since=25 limit=ErasureState.pendingLimit*Erasure.customerLimit
+    public var keepingConversations: [CustomerID] = []
 
     /// Whether the applications may protect conversations that the cluster does not know to be protected.
     public var awaitsProtections: Bool {

@@ -103,6 +103,9 @@ public struct ErasureState: Entity, Equatable {
     private var participants: [ErasureParticipant] = []
     private var retained: [RetainedIdentifiers] = []
     private var areProtectionsComplete = false
+    private var protectionRevision: UInt64 = 0
+    /// The numbers of the pending erasures that keep their customers' conversations.
+    private var keeping: Set<UInt64> = []
 
     public init(key: String) {}
 
@@ -111,6 +114,10 @@ public struct ErasureState: Entity, Equatable {
     private var pending: [Erasure] { erasures.filter(\.stage.isPending) }
     private var unconfirmed: Set<UInt64> { Set(participants.flatMap(\.unconfirmed)) }
     private var released: [RetainedIdentifiers] { retained.filter { $0.released != nil } }
+    private var keepingConversations: [CustomerID] {
+        let whole = pending.filter { !keeping.contains($0.number) }.flatMap(\.customers)
+        return Set(pending.flatMap(\.customers)).subtracting(whole).sorted()
+    }
 
     public func decide(
         _ command: ErasureCommand, soft: inout Soft, in context: inout DecisionContext
@@ -119,19 +126,16 @@ public struct ErasureState: Entity, Equatable {
         case .pending:
             var reply = ErasureReply(pending, participants: participants, retained: released)
             reply.areProtectionsComplete = areProtectionsComplete
+            reply.protectionRevision = protectionRevision
+            reply.keepingConversations = keepingConversations
             return Decision(reply)
         case .find(let number):
             let awaited = participants.filter { $0.unconfirmed.contains(number) }
             let unpurged = released.filter { $0.erasure == number }
             return Decision(
                 ErasureReply(erasures.filter { $0.number == number }, participants: awaited, retained: unpurged))
-        case .ask(let customers):
-            if let known = pending.first(where: { $0.customers == customers }) {
-                return Decision(ErasureReply([known]))
-            }
-            guard pending.count + unconfirmed.count < Self.pendingLimit else { return Decision(ErasureReply([])) }
-            let next = Erasure(last + 1, customers, at: context.now)
-            return Decision(ErasureReply([next]), events: [.asked(customers)])
+        case .ask(let customers): return ask(customers, keepsConversations: false, at: context.now)
+        case .askKeepingConversations(let customers): return ask(customers, keepsConversations: true, at: context.now)
         case .note(let number, let stage, let open):
             guard let known = pending.first(where: { $0.number == number }),
                 known.stage != stage || known.openConversations != open
@@ -163,13 +167,28 @@ public struct ErasureState: Entity, Equatable {
             return Decision(ErasureReply([]), notices: [notice])
         case .retain(let number, let customer, let identifiers): return retain(identifiers, of: customer, for: number)
         case .retained(let customers, let cursor):
-            return Decision(ErasureReply([], participants: participants, retained: page(of: customers, after: cursor)))
+            let entries = page(of: customers, after: cursor)
+            let numbers = Set(entries.map(\.erasure))
+            let theirs = erasures.filter { numbers.contains($0.number) }
+            return Decision(ErasureReply(theirs, participants: participants, retained: entries))
         case .identifiersPurged(let step):
             return Decision(ErasureReply([]), events: released.isEmpty ? [] : [.identifiersPurged(step)])
-        case .setProtectionsComplete(let new):
-            let events: [ErasureEvent] = new == areProtectionsComplete ? [] : [.protectionsCompleteSet(new)]
-            return Decision(ErasureReply([]), events: events)
+        case .setProtectionsComplete(let new, let revision):
+            var reply = ErasureReply([])
+            reply.protectionRevision = protectionRevision
+            let isCurrent = revision == nil || revision == protectionRevision
+            let isChange = !new || !areProtectionsComplete
+            return Decision(reply, events: isCurrent && isChange ? [.protectionsCompleteSet(new)] : [])
         }
+    }
+
+    private func ask(_ customers: [CustomerID], keepsConversations: Bool, at now: Instant) -> Decision<ErasureState> {
+        let known = pending.first { $0.customers == customers && keeping.contains($0.number) == keepsConversations }
+        if let known { return Decision(ErasureReply([known])) }
+        guard pending.count + unconfirmed.count < Self.pendingLimit else { return Decision(ErasureReply([])) }
+        let next = Erasure(last + 1, customers, at: now)
+        let kept: [ErasureEvent] = keepsConversations ? [.conversationsKept(next.number)] : []
+        return Decision(ErasureReply([next]), events: [.asked(customers)] + kept)
     }
 
     private func retain(
@@ -221,9 +240,13 @@ public struct ErasureState: Entity, Equatable {
             let isInBackups = erasures[position].step > backedUp ?? .max
             begin(stage == .done && isInBackups ? .awaitingBackup : stage, at: position, time)
             erasures[position].openConversations = open
+            if !stage.isPending { keeping.remove(number) }
             for index in participants.indices where stage == .done { participants[index].unconfirmed.append(number) }
         case .registered(let id, let owner): participants.append(ErasureParticipant(id: id, owner: owner))
-        case .protectionsCompleteSet(let new): areProtectionsComplete = new
+        case .protectionsCompleteSet(let new):
+            areProtectionsComplete = new
+            if !new { protectionRevision += 1 }
+        case .conversationsKept(let number): keeping.insert(number)
         case .unregistered(let id):
             release(unconfirmed, from: id, at: time)
             participants.removeAll { $0.id == id }
@@ -283,23 +306,30 @@ public struct ErasureState: Entity, Equatable {
     }
 
     public func encodeState(into writer: inout ByteWriter) {
-        // Version 4 has the fields of version 3, and itself stands for the flag.
-        let version: UInt8 = areProtectionsComplete ? 4 : !retained.isEmpty ? 3 : participants.isEmpty ? 1 : 2
+        let needsVersion4 = areProtectionsComplete || protectionRevision > 0 || !keeping.isEmpty
+        let version: UInt8 = needsVersion4 ? 4 : !retained.isEmpty ? 3 : participants.isEmpty ? 1 : 2
         writer.write(version)
         writer.writeVariable(last)
         writer.write(erasures)
         writer.write(optional: backedUp)
         if version >= 2 { writer.write(participants) }
         if version >= 3 { writer.write(retained) }
+        guard version >= 4 else { return }
+        writer.write(areProtectionsComplete)
+        writer.writeVariable(protectionRevision)
+        for erasure in pending { writer.write(keeping.contains(erasure.number)) }
     }
 
     public init(key: String, decodingState reader: inout ByteReader) throws(WireError) {
         let version = try reader.readStateVersion(of: Self.kind, newest: 4)
-        areProtectionsComplete = version == 4
         last = try reader.readVariable()
         erasures = try reader.readList(limit: Self.limit)
         backedUp = try reader.readOptionalNumber()
         if version >= 2 { participants = try reader.readList(limit: ErasureParticipant.limit) }
         if version >= 3 { retained = try reader.readList(limit: RetainedIdentifiers.limit) }
+        guard version >= 4 else { return }
+        areProtectionsComplete = try reader.readFlag()
+        protectionRevision = try reader.readVariable()
+        for erasure in pending where try reader.readFlag() { keeping.insert(erasure.number) }
     }
 }

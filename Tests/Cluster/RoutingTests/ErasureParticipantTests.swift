@@ -66,8 +66,21 @@ import Testing
         #expect(list.give(.pending).reply.awaitsProtections == false)
         list.give(.register("tandem-apps", owner: "a"))
         #expect(list.give(.pending).reply.awaitsProtections == true)
-        list.give(.setProtectionsComplete(true))
+        list.give(.setProtectionsComplete(false, revision: nil))
+        #expect(list.give(.setProtectionsComplete(true, revision: 0)).reply.protectionRevision == 1)
+        #expect(list.give(.pending).reply.awaitsProtections == true)
+        list.give(.setProtectionsComplete(true, revision: 1))
         #expect(list.give(.pending).reply.awaitsProtections == false)
+        var reader = ByteReader(list.state.stateBytes)
+        #expect(try ErasureState(key: "all", decodingState: &reader) == list.state)
+    }
+
+    @Test mutating func `an erasure keeps conversations unless a whole one is requested too`() throws {
+        list.give(.askKeepingConversations([Samples.zoe]))
+        #expect(list.give(.askKeepingConversations([Samples.zoe])).reply.erasures.map(\.number) == [1])
+        #expect(list.give(.pending).reply.keepingConversations == [Samples.zoe])
+        #expect(list.give(.ask([Samples.zoe])).reply.erasures.map(\.number) == [2])
+        #expect(list.give(.pending).reply.keepingConversations.isEmpty)
         var reader = ByteReader(list.state.stateBytes)
         #expect(try ErasureState(key: "all", decodingState: &reader) == list.state)
     }

@@ -150,6 +150,8 @@ extension GoldenBytes {
           0802
         erasure event protectionsCompleteSet
           0901
+        erasure event conversationsKept
+          0a01
         erasure command pending
           01
         erasure command find
@@ -177,7 +179,9 @@ extension GoldenBytes {
         erasure command identifiersPurged
           0d02
         erasure command setProtectionsComplete
-          0e01
+          0e0100
+        erasure command askKeepingConversations
+          0f0105702d7a6f65
         state nothing to forget
           01000000
         state of two to be forgotten

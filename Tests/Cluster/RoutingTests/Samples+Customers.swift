@@ -82,13 +82,14 @@ extension Samples {
     static let erasureEvents: [ErasureEvent] = [
         .asked([zoe]), .noted(1, .purging, openConversations: 0), .backedUp(1), .registered("a", owner: "b"),
         .unregistered("a"), .confirmed(1, participant: "a"), .retained(1, zoe, [contacts[2]]), .identifiersPurged(2),
-        .protectionsCompleteSet(true),
+        .protectionsCompleteSet(true), .conversationsKept(1),
     ]
     static let erasureCommands: [ErasureCommand] = [
         .pending, .find(1), .ask([zoe]), .note(300, .erasing, openConversations: 2), .readKeys, .wroteKeys(2),
         .register("a", owner: "b"), .unregister("a"), .confirm(1, participant: "a", owner: "b"),
         .conversationErased(ConversationID("c"), division: "d"), .retain(1, zoe, [contacts[2]]),
-        .retained([zoe], after: "p"), .identifiersPurged(2), .setProtectionsComplete(true),
+        .retained([zoe], after: "p"), .identifiersPurged(2), .setProtectionsComplete(true, revision: nil),
+        .askKeepingConversations([zoe]),
     ]
     static let erasureStates: [NamedState<ErasureState>] = [
         NamedState("nothing to forget", key: "all", []),

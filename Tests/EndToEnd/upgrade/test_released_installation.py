@@ -12,7 +12,7 @@ from support.backups import run_backup
 from support.centre import Centre
 from support.channels import ChannelAgent
 from support.customers import new_number
-from support.feed import sql, stalled, wait_for_consumers
+from support.feed import refusing, sql, stalled, wait_for_consumers
 from support.late_input import LateMessage
 from support.outbound import Outbound
 from support.providers.mail import Mail
@@ -130,13 +130,17 @@ def centre_at_floor_2():
         yield centre
 
 
-def test_at_floor_2_a_message_that_is_routed_during_an_erasure_is_erased():
+def test_at_floor_2_a_message_that_is_routed_during_an_erasure_is_erased_once_the_floor_rises():
     with centre_at_floor_2() as centre, OpenMessaging(centre) as account:
         wait_for_consumers(centre.stack.admin)
         account.now = lambda: time.time() + centre.stack.clock_offset
         late = LateMessage(account)
 
         late.end()
+        log, admin = centre.stack.directory / "apps.log", centre.stack.admin
+        until(lambda: "an erasure waits for version floor 3" in log.read_text(), "the erasure to wait")
+        until_equal(lambda: admin.get("/cluster/version-floor")["highestPossible"], 3)
+        admin.post("/cluster/version-floor", {"floor": 3})
 
         late.expect_erased("awaitingBackup")
         until_equal(late.customer_status, 404)
@@ -160,14 +164,38 @@ def test_at_floor_2_an_erasure_is_not_done_while_the_index_has_missed_an_address
             until(lambda: ben in str(stack.admin.get("/alerts")["items"]), "the alert")
             assert node.get(f"/cluster/operations/{erasure['id']}")["awaiting"] == ["tandem-apps"]
 
+        later = Outbound(centre).contact_list([direct], name="Later")
         path = f"/erased-customers/{ben}/addresses"
         refused(stack.admin.request("POST", path, {"addresses": ["030 123"]}), 422)
         stack.admin.post(path, {"addresses": [direct]})
 
         wait_for(node, erasure, "awaitingBackup")
-        assert numbers_on(stack, contacts) == [kept]
+        assert (numbers_on(stack, contacts), numbers_on(stack, later)) == ([kept], [direct])
         assert ben not in str(stack.admin.get("/alerts")["items"])
         refused(stack.admin.request("POST", path, {"addresses": []}), 404)
+
+
+def test_at_floor_2_a_lagging_index_erases_only_what_came_before_the_erasure():
+    with centre_at_floor_2() as centre:
+        stack, number = centre.stack, new_number()
+        earlier, zoe = Outbound(centre).contact_list([number]), centre.customer("Zoe", phones=[number])
+        until(lambda: stack.admin.get("/customer-search")["isIndexComplete"], "the index to have her")
+        node, deferred = (
+            Api(stack.node_urls["n1"], stack.token("admin")),
+            "feed_deferred WHERE record LIKE 'customer/%'",
+        )
+        # Deferred events are retried one by one, so the first finds her gone without the time of the erasure.
+        with stalled(stack, "erasure"):
+            with refusing(stack, "UPDATE OR DELETE ON customer_index", "true"):
+                node.call("PATCH", f"/customers/{zoe}", {"name": "Zoë"})
+                until_equal(lambda: count(stack, deferred), 1)
+                wait_for(node, erasure := node.delete(f"/customers/{zoe}"), "awaitingApplications")
+                later = Outbound(centre).contact_list([number], name="Later")
+            sql(stack, "UPDATE feed_deferred SET retry_at = 'epoch'")
+            until_equal(lambda: numbers_on(stack, earlier), [])
+
+        wait_for(node, erasure, "awaitingBackup")
+        assert numbers_on(stack, later) == [number]
 
 
 def test_the_releases_responses_have_no_time_in_opening_hours():

@@ -19,13 +19,12 @@ struct ChannelData: WaitingData {
         "SELECT conversation FROM channel_conversations WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit)"
     }
 
+    func eraseByAddress(of conversations: [String], receivedBy time: Date, in transaction: Transaction) async throws {
+        try await Consents(services, in: transaction).erase(where: Self.isConsent(of: conversations), receivedBy: time)
+    }
+
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
-        let isTheirs = Self.isConsent(
-            of: try await InputsInFlight(services).withoutLate(conversations, in: transaction))
-        try await transaction.query("DELETE FROM consents WHERE state = 'optedIn' AND \(sql: isTheirs)")
-        try await transaction.query("UPDATE consents SET address = NULL WHERE \(sql: isTheirs)")
-        try await transaction.query(
-            "DELETE FROM consent_reviews WHERE conversation = ANY(\(conversations)) OR \(sql: isTheirs)")
+        try await transaction.query("DELETE FROM consent_reviews WHERE conversation = ANY(\(conversations))")
         try await expire(conversations, in: transaction)
     }
 
@@ -93,8 +92,8 @@ struct ChannelData: WaitingData {
         ).isEmpty
     }
 
-    func erase(identifiers: [String], in transaction: Transaction) async throws {
-        try await Consents(services, in: transaction).erase(Self.addresses(among: identifiers))
+    func erase(identifiers: [String], receivedBy time: Date, in transaction: Transaction) async throws {
+        try await Consents(services, in: transaction).erase(Self.addresses(among: identifiers), receivedBy: time)
     }
 
     func export(_ subject: DataSubject, limit: Int) async throws -> KeyValuePairs<String, SQL> {
@@ -104,7 +103,7 @@ struct ChannelData: WaitingData {
         return [
             "waitingMessages": waiting,
             "channelConsents": """
-            SELECT to_jsonb(consents) - 'id' AS item FROM consents
+            SELECT to_jsonb(consents) - 'id' - 'renewed_at' - 'renewed_by' AS item FROM consents
             WHERE \(sql: Self.isConsent(of: subject.conversations))
                 OR address = ANY(\(Self.addresses(among: subject.identifiers)))
             ORDER BY time LIMIT \(limit)

@@ -69,7 +69,6 @@ package enum Mail: ChannelFeature {
         declarations.provide((any FileKeeper.Type).self, by: Self.self)
         declarations.provide((any ChannelFeature.Type).self, by: Self.self)
         declarations.provide((any AlertMailer.Type).self, by: Self.self)
-        declarations.erase(Self.self, before: Channels.self)
     }
 
     package static func personalData(_ services: Services) -> (any PersonalData)? {

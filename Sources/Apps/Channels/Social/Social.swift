@@ -51,7 +51,6 @@ package enum Social: ChannelFeature {
 
     package static func declare(in declarations: inout Registry.Declarations) {
         declarations.provide((any ChannelFeature.Type).self, by: Self.self)
-        declarations.erase(Self.self, before: Channels.self)
     }
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { SocialData(services) }

@@ -1,6 +1,7 @@
 import AppCore
 import Channels
 import Database
+import Foundation
 
 /// Erases and exports a customer's subscriptions and all of their posts, also those that reached no agent.
 struct SocialData: AddressKeyedData {
@@ -32,10 +33,14 @@ struct SocialData: AddressKeyedData {
         "SELECT conversation FROM social_conversations WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit)"
     }
 
-    func erase(_ conversations: [String], in transaction: Transaction) async throws {
+    func eraseByAddress(of conversations: [String], receivedBy time: Date, in transaction: Transaction) async throws {
         try await transaction.lock(Self.lock)
         let isTheirs = try await isByAuthor(of: conversations, in: transaction)
-        try await transaction.query("DELETE FROM social_posts WHERE \(sql: isTheirs)")
+        try await transaction.query("DELETE FROM social_posts WHERE \(sql: isTheirs) AND time <= \(time)")
+    }
+
+    func erase(_ conversations: [String], in transaction: Transaction) async throws {
+        try await transaction.lock(Self.lock)
         try await expire(conversations, in: transaction)
     }
 
@@ -43,8 +48,9 @@ struct SocialData: AddressKeyedData {
         "SELECT \(sql: Self.handle) AS identifier FROM social_posts"
     }
 
-    func erase(identifiers: [String], in transaction: Transaction) async throws {
-        try await transaction.query("DELETE FROM social_posts WHERE author_key = ANY(\(Self.authors(identifiers)))")
+    func erase(identifiers: [String], receivedBy time: Date, in transaction: Transaction) async throws {
+        try await transaction.query(
+            "DELETE FROM social_posts WHERE author_key = ANY(\(Self.authors(identifiers))) AND time <= \(time)")
     }
 
     func export(_ subject: DataSubject, limit: Int) async throws -> KeyValuePairs<String, SQL> {

@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import Foundation
 import Recordings
 import Calls
 
@@ -67,8 +68,8 @@ private struct CallerRecordings: AddressKeyedData {
         "SELECT unnest(numbers) AS identifier FROM personal_recordings"
     }
 
-    func erase(identifiers: [String], in transaction: Transaction) async throws {
-        try await PersonalRecordings(services).delete(withNumbers: identifiers, in: transaction)
+    func erase(identifiers: [String], receivedBy time: Date, in transaction: Transaction) async throws {
+        try await PersonalRecordings(services).delete(withNumbers: identifiers, madeBy: time, in: transaction)
     }
 
     func export(_ subject: DataSubject, limit: Int) async throws -> KeyValuePairs<String, SQL> {

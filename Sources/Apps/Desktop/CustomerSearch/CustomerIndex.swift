@@ -101,8 +101,12 @@ struct CustomerIndex: FeedConsumer {
         if scan != nil, position == nil { return }
         let time = services.now
         let page = try await cluster.customerRecords(after: position)
+        // The copy of an erased customer stays until its event arrives.
         let covered = try await transaction.query(
-            "SELECT id FROM customer_index WHERE id > \(position ?? "") AND id <= \(page.nextCursor ?? "~")")
+            """
+            SELECT id FROM customer_index WHERE id > \(position ?? "") AND id <= \(page.nextCursor ?? "~")
+                AND NOT EXISTS (SELECT FROM customer_index_erased WHERE id = customer_index.id AND isfinite(read_at))
+            """)
         try await remove(
             Array(Set(covered.map { try $0.get("id") }).subtracting(page.items.map(\.id))), in: transaction)
         do {
@@ -165,13 +169,12 @@ extension CustomerIndex: PersonalData {
         )
         var copies: [String: [String]] = [:]
         for row in rows { copies[try row.get("id"), default: []].append(try row.get("unnest")) }
-        let undated = copies.keys.filter { times[$0] == nil }.map { "customer/\($0)" }
-        let ahead = Self.erasureTimes(in: undated.isEmpty ? [] : try await unappliedEvents(of: undated, services) ?? [])
         for (id, identifiers) in copies {
-            try await erased.erase(identifiers, of: id, at: times[id] ?? ahead[id], in: transaction)
+            if let time = times[id] { try await erased.erase(identifiers, of: id, at: time, in: transaction) }
         }
         try await erasedCustomers.add(customers, retained: retained, in: transaction)
-        try await remove(customers, in: transaction)
+        // A lagging index finds a customer gone before the event that has the time. The copy waits for that event.
+        try await remove(customers.filter { copies[$0] == nil || times[$0] != nil }, in: transaction)
     }
 
     private static func erasureTimes(in events: [TandemEvent]) -> [String: Date] {

@@ -10,7 +10,8 @@ import TandemSDK
 /// the cluster retained them, and NULL if the index has missed some. The erasure then waits for an officer to give
 /// them.
 struct ErasedCustomers {
-    static let schema = "CREATE TABLE customer_index_erased (id text PRIMARY KEY, read_at timestamptz)"
+    static let schema =
+        "CREATE TABLE customer_index_erased (id text PRIMARY KEY, read_at timestamptz, requested_at timestamptz)"
 
     let services: Services
 
@@ -65,8 +66,8 @@ struct ErasedCustomers {
         try await services.database.transaction { transaction in
             let rows = try await transaction.query(
                 """
-                SELECT id FROM customer_index_erased
-                WHERE id = ANY(\(erasure.customers)) AND read_at IS NULL FOR UPDATE
+                UPDATE customer_index_erased SET requested_at = \(erasure.createdAt)
+                WHERE id = ANY(\(erasure.customers)) AND read_at IS NULL RETURNING id
                 """
             )
             for customer: String in try rows.map({ try $0.get("id") }) {
@@ -91,11 +92,11 @@ struct ErasedCustomers {
             let rows = try await transaction.query(
                 """
                 UPDATE customer_index_erased SET read_at = 'infinity'
-                WHERE id = \(customer) AND read_at IS NULL RETURNING id
+                WHERE id = \(customer) AND read_at IS NULL AND requested_at IS NOT NULL RETURNING requested_at
                 """
             )
-            guard !rows.isEmpty else { return false }
-            try await ErasedIdentifiers(services).erase(identifiers, of: customer, in: transaction)
+            guard let time: Date = try rows.first?.get("requested_at") else { return false }
+            try await ErasedIdentifiers(services).erase(identifiers, of: customer, at: time, in: transaction)
             try await AlertInbox(services).resolve(Self.alertKey(customer), in: transaction)
             return true
         }

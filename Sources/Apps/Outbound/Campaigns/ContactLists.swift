@@ -67,10 +67,10 @@ package enum ContactLists: DoNotContactFeature {
         ALTER TABLE contact_leaders ADD is_merged boolean NOT NULL DEFAULT false;
         CREATE INDEX ON contact_batches (list) WHERE growth <> 0 OR growth IS NULL;
         """,
+        "ALTER TABLE contacts ADD saved_at timestamptz;",
     ]
 
     package static func declare(in declarations: inout Registry.Declarations) {
-        declarations.erase(Self.self, before: Channels.self)
         declarations.provide((any DoNotContactFeature.Type).self, by: Self.self)
     }
 

@@ -2,6 +2,7 @@ import AppCore
 import Campaigns
 import Database
 import Flows
+import Foundation
 import Calls
 
 /// Places the calls of campaigns, on the instance that carries calls.
@@ -12,7 +13,6 @@ package enum Dialer: DialingFeature, CampaignFeature {
     package static func declare(in declarations: inout Registry.Declarations) {
         declarations.provide((any DialingFeature.Type).self, by: Self.self)
         declarations.provide((any CampaignFeature.Type).self, by: Self.self)
-        declarations.erase(Self.self, before: Calls.self)
     }
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { CalledContacts(services: services) }
@@ -46,11 +46,11 @@ private struct CalledContacts: PersonalData {
     let services: Services
 
     func conversations(after cursor: String, limit: Int) -> SQL { "SELECT '' AS conversation WHERE false" }
-    func expire(_ conversations: [String], in transaction: Transaction) {}
+    func erase(_ conversations: [String], in transaction: Transaction) {}
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> { [:] }
 
-    func erase(_ conversations: [String], in transaction: Transaction) async throws {
+    func eraseByAddress(of conversations: [String], receivedBy time: Date, in transaction: Transaction) async throws {
         let numbers = try await services.withoutHeld(Calls.numbers(in: conversations, transaction))
-        try await ContactData.erase(addresses: numbers, services, in: transaction)
+        try await ContactData.erase(addresses: numbers, receivedBy: time, services, in: transaction)
     }
 }

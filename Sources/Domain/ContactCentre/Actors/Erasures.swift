@@ -11,8 +11,9 @@ public distributed actor Erasures: EntityActor {
     public init(actorSystem: TandemSystem) { self.actorSystem = actorSystem }
 
     /// Starts an erasure, or returns the pending one for these customers. Returns none if too many are in progress.
-    public distributed func request(for customers: [CustomerID]) async throws -> ErasureReply {
-        try await send(.ask(customers))
+    public distributed func request(for customers: [CustomerID], keepsConversations: Bool) async throws -> ErasureReply
+    {
+        try await send(keepsConversations ? .askKeepingConversations(customers) : .ask(customers))
     }
 
     /// Returns the erasures that the nodes still work on, and all participants.
@@ -65,9 +66,15 @@ public distributed actor Erasures: EntityActor {
         _ = try await send(.identifiersPurged(step))
     }
 
-    /// Records whether the cluster has all protections that the applications store.
-    public distributed func setProtectionsComplete(_ areComplete: Bool) async throws {
-        _ = try await send(.setProtectionsComplete(areComplete))
+    /// Makes retention wait for the applications' protections, and outdates a transfer that is in progress.
+    public distributed func awaitProtections() async throws {
+        _ = try await send(.setProtectionsComplete(false, revision: nil))
+    }
+
+    /// Records that the cluster has all protections. Returns false, without a change, if the revision is outdated.
+    public distributed func confirmProtections(at revision: UInt64?) async throws -> Bool {
+        let current = try await send(.setProtectionsComplete(true, revision: revision)).protectionRevision
+        return revision == nil || revision == current
     }
 
     /// Adds a participant unless its id is taken. Returns the one with this id, or none if there are too many.

@@ -57,9 +57,15 @@ extension ErasureCommand {
             writer.require(.v25)
             writer.write(13 as UInt8)
             writer.writeVariable(value0)
-        case .setProtectionsComplete(let value0):
+        case .setProtectionsComplete(let value0, let value1):
             writer.require(.v25)
             writer.write(14 as UInt8)
+            writer.write(value0)
+            writer.write(value1 != nil)
+            if let value = value1 { writer.write(value) }
+        case .askKeepingConversations(let value0):
+            writer.require(.v25)
+            writer.write(15 as UInt8)
             writer.write(value0)
         }
     }
@@ -94,7 +100,11 @@ extension ErasureCommand {
                 try reader.readList(limit: RetainedIdentifiers.pageLimit),
                 after: try reader.readString())
         case 13: self = .identifiersPurged(try reader.readVariable())
-        case 14: self = .setProtectionsComplete(try reader.readFlag())
+        case 14:
+            self = .setProtectionsComplete(
+                try reader.readFlag(),
+                revision: (try reader.readFlag() ? try reader.read(UInt64.self) : nil))
+        case 15: self = .askKeepingConversations(try reader.readList(limit: Erasure.customerLimit))
         case let tag: throw .unknownTag("erasure command", Int(tag))
         }
     }
@@ -142,6 +152,10 @@ extension ErasureEvent {
             writer.require(.v25)
             writer.write(9 as UInt8)
             writer.write(value0)
+        case .conversationsKept(let value0):
+            writer.require(.v25)
+            writer.write(10 as UInt8)
+            writer.writeVariable(value0)
         }
     }
 
@@ -164,6 +178,7 @@ extension ErasureEvent {
                 try reader.readList(limit: CustomerState.identifierLimit))
         case 8: self = .identifiersPurged(try reader.readVariable())
         case 9: self = .protectionsCompleteSet(try reader.readFlag())
+        case 10: self = .conversationsKept(try reader.readVariable())
         case let tag: throw .unknownTag("erasure event", Int(tag))
         }
     }
@@ -175,6 +190,8 @@ extension ErasureReply {
         if !self.participants.isEmpty { added.insert(0) }
         if !self.retained.isEmpty { added.insert(1) }
         if self.areProtectionsComplete != false { added.insert(2) }
+        if self.protectionRevision != 0 { added.insert(3) }
+        if !self.keepingConversations.isEmpty { added.insert(4) }
         added.write(.beforeField, into: &writer)
         writer.write(self.erasures)
         writer.write(self.last != nil)
@@ -191,6 +208,14 @@ extension ErasureReply {
             writer.require(.v25)
             writer.write(self.areProtectionsComplete)
         }
+        if added.contains(3) {
+            writer.require(.v25)
+            writer.writeVariable(self.protectionRevision)
+        }
+        if added.contains(4) {
+            writer.require(.v25)
+            writer.write(self.keepingConversations)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -200,6 +225,8 @@ extension ErasureReply {
         self.participants = added.take(0) ? try reader.readList(limit: ErasureParticipant.limit) : []
         self.retained = added.take(1) ? try reader.readList(limit: RetainedIdentifiers.limit) : []
         self.areProtectionsComplete = added.take(2) ? try reader.readFlag() : false
+        self.protectionRevision = added.take(3) ? try reader.readVariable() : 0
+        self.keepingConversations = added.take(4) ? try reader.readList(limit: ErasureState.pendingLimit*Erasure.customerLimit) : []
         try added.finish("added field of erasure reply")
     }
 }

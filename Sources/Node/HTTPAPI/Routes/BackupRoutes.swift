@@ -128,10 +128,13 @@ enum BackupRoutes {
             let (record, keys) = try record(line.body)
             let gone = Problem.gone("Its customer was forgotten")
             if record.holder?.customer.map(forgotten.contains) ?? false { throw gone }
-            if line.body["format"]?.integer == 24 { try await awaitProtections(for: record, services) }
+            let isUnprotected = line.body["format"]?.integer == 24 ? try await lacksProtection(record, services) : false
+            if isUnprotected { try await services.system.erasures.awaitProtections() }
             let outcome = try await CallContext.$current.withValue(line.context(keyed: true)) {
                 try await writer.restore(record, keys: keys)
             }
+            // A transfer that began in between has not found the conversation.
+            if isUnprotected { try await services.system.erasures.awaitProtections() }
             switch outcome {
             case .restored: return (201, nil)
             case .known: return (200, nil)
@@ -146,11 +149,9 @@ enum BackupRoutes {
     }
 
     /// A backup of format 24 has its protections in the applications' part, which is restored later.
-    private static func awaitProtections(for record: BackupRecord, _ services: APIServices) async throws {
-        guard record.kind == .conversation, services.node.format >= .v25,
-            try await services.system.conversation(ConversationID(record.id)).view() == nil
-        else { return }
-        try await services.system.erasures.setProtectionsComplete(false)
+    private static func lacksProtection(_ record: BackupRecord, _ services: APIServices) async throws -> Bool {
+        guard record.kind == .conversation, services.node.format >= .v25 else { return false }
+        return try await services.system.conversation(ConversationID(record.id)).view() == nil
     }
 
     private static func requireFormat(of record: JSONValue, _ services: APIServices) throws(Problem) {

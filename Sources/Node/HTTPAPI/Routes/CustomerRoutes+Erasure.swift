@@ -21,8 +21,13 @@ extension CustomerRoutes {
             query: [
                 .init(
                     name: "merged", schema: .choice(["true", "false"]),
-                    note: "False: refuse with 409 if other records are merged with this one.")
-            ],
+                    note: "False: refuse with 409 if other records are merged with this one."),
+                .init(
+                    name: "conversations", schema: .choice(["erase", "keep"]),
+                    note:
+                        "Keep: erase only the profile and journey, and unlink the conversations. Needs version floor 3."
+                ),
+            ], otherProblems: [422],
             answers: [
                 .init(
                     status: 202,
@@ -44,6 +49,8 @@ extension CustomerRoutes {
 
     private static func erase(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let text = request.parameter("id")
+        let keepsConversations = request.query["conversations"] == "keep"
+        if keepsConversations { try services.require(.v25, for: "an erasure that keeps conversations") }
         let group = try await group(request, services)
         guard try await CustomerAccess(request.principal, services).seesAll(of: group.members) else {
             throw Problem.forbidden("The customer also belongs to another division, and an erasure covers all of them")
@@ -53,7 +60,8 @@ extension CustomerRoutes {
         }
         if let hold = group.legalHold { throw Problem.conflict("The customer is under a legal hold: \(hold.reason)") }
         try await services.accesses.note(.erased, of: group.members.map(\.id), by: request, services)
-        let reply = try await services.system.erasures.request(for: group.members.map(\.id))
+        let reply = try await services.system.erasures.request(
+            for: group.members.map(\.id), keepsConversations: keepsConversations)
         guard let erasure = reply.erasures.first else {
             throw Problem.notExecuted("\(ErasureState.pendingLimit) customers are being forgotten already")
         }

@@ -20,6 +20,8 @@ enum ErasureParticipantRoutes {
         [
             .required("id", .identifier),
             .required("identifiers", .list(Schema.anyText), "Also in their other spellings."),
+            .required(
+                "requestedAt", .time, "What has arrived under the identifiers since then can be a new customer's."),
         ])
 
     static let routes = [
@@ -75,7 +77,11 @@ enum ErasureParticipantRoutes {
         try await CustomerIndexRoutes.auditRead(of: entries.map(\.customer), request, services)
         let items = entries.map { entry -> JSONValue in
             let spellings = entry.identifiers + entry.identifiers.flatMap(\.otherSpellings)
-            return ["id": .text(entry.customer.key), "identifiers": .list(spellings.map { .text($0.value) })]
+            let asked = reply.erasures.first { $0.number == entry.erasure }?.asked ?? services.now
+            return [
+                "id": .text(entry.customer.key), "requestedAt": .time(asked),
+                "identifiers": .list(spellings.map { .text($0.value) }),
+            ]
         }
         let next: String? = named == nil ? entries.map(\.customer.key).max() : nil
         return APIAnswer(

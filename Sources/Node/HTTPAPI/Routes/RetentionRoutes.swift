@@ -16,6 +16,12 @@ enum RetentionRoutes {
     private static let customer = Schema.object(
         "HeldCustomer", [.required("id", .identifier), .required("identifiers", .list(Schema.anyText))])
     private static let conversation = Schema.object("HeldConversation", [.required("id", .identifier)])
+    private static let transfer = Schema.object(
+        "ProtectionTransfer",
+        [
+            .required("isAwaited", .flag),
+            .required("revision", amount, "Rises when a restore adds conversations without their protections."),
+        ])
     private static let storedData = Schema.object(
         "ClusterData",
         [
@@ -45,8 +51,15 @@ enum RetentionRoutes {
             method: "DELETE", template: protection, summary: "End a conversation's exemption from retention",
             roles: roles, answers: [.init(status: 204, note: "It can expire.", schema: nil)], handler: protect),
         Route(
+            method: "GET", template: "\(Route.base)/legal-holds/protections",
+            summary: "Read whether retention waits for the applications' protections", roles: roles,
+            answers: [.init(status: 200, note: "Read it before sending the protections.", schema: transfer)],
+            handler: protections),
+        Route(
             method: "POST", template: "\(Route.base)/legal-holds/confirm-protections",
-            summary: "Confirm that the applications have sent all their protections", roles: roles, body: .empty,
+            summary: "Confirm that the applications have sent all their protections", roles: roles,
+            query: [.init(name: "revision", schema: amount, note: "Refuse with 409 unless this one is current.")],
+            body: .empty,
             answers: [.init(status: 204, note: "Retention no longer waits for them.", schema: nil)],
             handler: confirmProtections),
         Route(
@@ -95,10 +108,24 @@ enum RetentionRoutes {
         return .noContent
     }
 
+    private static func protections(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        try requireAllDivisions(request, services)
+        let list = try await services.system.erasures.pending()
+        return APIAnswer(
+            200,
+            [
+                "isAwaited": .flag(list.awaitsProtections),
+                "revision": .integer(Int64(clamping: list.protectionRevision)),
+            ])
+    }
+
     private static func confirmProtections(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         try services.require(.v25, for: "the protection of conversations")
         try requireAllDivisions(request, services)
-        try await services.system.erasures.setProtectionsComplete(true)
+        let revision = request.query["revision"].map { UInt64($0) ?? .max }
+        guard try await services.system.erasures.confirmProtections(at: revision) else {
+            throw Problem.conflict("A restore has added conversations since that revision; send the protections again")
+        }
         return .noContent
     }
 

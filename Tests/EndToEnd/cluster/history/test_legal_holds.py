@@ -172,9 +172,11 @@ def test_a_backup_without_protections_expires_only_after_the_applications_have_s
     with Nodes(1, shards=1, test_clock=True, evictAfterSeconds=0, conversationDays=1) as nodes:
         api = nodes.apis["n1"]
         api.put("/erasure-participants/tandem-apps", None)
-        api.post("/legal-holds/confirm-protections")
+        outdated = f"/legal-holds/confirm-protections?revision={api.get('/legal-holds/protections')['revision']}"
+        api.post(outdated)
         (tmp_path / "backup/full").rename(tmp_path / "backup/backup.jsonl")
         nodes.backup("restore", tmp_path / "backup", "--cluster-only", "--yes")
+        refused(api.request("POST", outdated), 409)
         taken = json.loads((RELEASES / "5f47f1c/state.json").read_text())["clock"]
         nodes.advance(max(0, taken - int(time.time())) + 2 * 86_400)
         until(lambda: "has sent its protections" in (nodes.directory / "n1.log").read_text(), "retention to wait")

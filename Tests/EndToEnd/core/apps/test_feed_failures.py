@@ -254,7 +254,8 @@ def test_only_a_participants_owner_reads_the_retained_identifiers(stack, centre)
         erasure = centre.admin.delete(f"/customers/{customer}")
         until_equal(lambda: operation(centre.admin, erasure).get("awaiting"), ["crm"])
 
-        assert crm.get(f"{path}/customers", ids=customer)["items"] == [{"id": customer, "identifiers": ["crm-7"]}]
+        [retained] = crm.get(f"{path}/customers", ids=customer)["items"]
+        assert (retained["id"], retained["identifiers"]) == (customer, ["crm-7"])
         assert crm.get(f"{path}/customers", ids="unknown")["items"] == []
         refused(centre.admin.request("GET", f"{path}/customers"), 403)
         crm.post(f"{path}/confirm", {"erasure": erasure["id"]})

@@ -3,7 +3,8 @@
 import pytest
 
 from support.case_system import CaseSystem
-from support.feed import refusing, sql, stalled
+from support.feed import pausing, refusing, sql, stalled
+from support.inbox import Inbox, filtered, raw_mail
 from support.late_input import LateMessage
 from support.providers.open_messaging import OpenMessaging
 from support.retention import count
@@ -35,6 +36,27 @@ def test_a_later_conversation_and_consent_of_the_same_person_stay(stack, centre,
     assert centre.conversation(later)["customerId"] == late.customer
     assert stack.admin.get(f"/customers/{late.customer}")["handles"] == [late.handle]
     assert stack.admin.get("/consents", q=late.address)["items"] == [consent]
+
+
+def test_input_that_stalled_requests_link_after_the_last_check_stays(stack, centre, account):
+    late, inbox = LateMessage(account), Inbox(centre)
+    later = stack.admin.post("/conversations", {"mediaType": "message", "queue": centre.queue()})["id"]
+    stack.admin.post(f"/conversations/{later}/messages", {"from": "customer", "text": "I am back"})
+    inbox.deliver(raw_mail(From=centre.email("zoe"), X_Spam="Yes"))
+    [mail] = filtered(centre, 1)
+
+    with pausing(stack, "INSERT ON routed_inputs") as wait_until_checked:
+        late.end()
+        wait_until_checked()
+        stack.admin.put(f"/conversations/{later}/customer", {"customer": late.customer})
+        stack.admin.post(f"/conversations/{later}/abandon")
+        sql(stack, f"UPDATE mail_filtered SET customer = '{late.customer}' WHERE id = {mail['id']}")
+
+    late.expect_erased()
+    until_equal(late.customer_status, 404)
+    assert centre.transcript(later) == [("customer", "I am back")]
+    assert centre.conversation(later).get("customerId") is None
+    assert filtered(centre, 1) == [mail]
 
 
 def test_a_conversation_that_the_person_has_continued_stays(stack, centre, account):

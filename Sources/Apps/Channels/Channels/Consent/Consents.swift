@@ -101,6 +101,13 @@ package struct Consents: Sendable {
                 time = excluded.time
             WHERE consents.state <> excluded.state RETURNING id
             """)
+        if changed.isEmpty, state == .optedIn {
+            try await database.query(
+                """
+                UPDATE consents SET renewed_at = \(services.now), renewed_by = \(source)
+                WHERE id = \(Self.id(of: address, on: channel))
+                """)
+        }
         for row in changed {
             try await services.jobs.schedule(OptOutCopies.jobName, key: row.get("id"), at: services.now, in: database)
         }
@@ -109,11 +116,23 @@ package struct Consents: Sendable {
         try await announceChange(for: address, on: channel)
     }
 
-    /// Removes addresses from the list. Their opt-outs go on applying.
-    package func erase(_ addresses: [String]) async throws {
-        try await database.query("DELETE FROM consent_reviews WHERE address = ANY(\(addresses))")
-        try await database.query("DELETE FROM consents WHERE state = 'optedIn' AND address = ANY(\(addresses))")
-        try await database.query("UPDATE consents SET address = NULL WHERE address = ANY(\(addresses))")
+    /// Removes addresses from the list. Their opt-outs go on applying, and an opt-in from after `time` stays.
+    package func erase(_ addresses: [String], receivedBy time: Date) async throws {
+        try await erase(where: "address = ANY(\(addresses))", receivedBy: time)
+    }
+
+    func erase(where isTheirs: SQL, receivedBy time: Date) async throws {
+        try await database.query(
+            """
+            DELETE FROM consent_reviews WHERE \(sql: isTheirs)
+                AND coalesce((SELECT time FROM channel_incoming WHERE id = incoming), time) <= \(time)
+            """)
+        let isEarlier: SQL = "\(sql: isTheirs) AND state = 'optedIn' AND time <= \(time)"
+        try await database.query(
+            "DELETE FROM consents WHERE \(sql: isEarlier) AND coalesce(renewed_at, time) <= \(time)")
+        try await database.query(
+            "UPDATE consents SET time = renewed_at, source = renewed_by WHERE \(sql: isEarlier) AND renewed_at > time")
+        try await database.query("UPDATE consents SET address = NULL WHERE \(sql: isTheirs) AND state <> 'optedIn'")
     }
 
     /// Makes the desktops that show one of the address's newest conversations read its consent again.

@@ -145,8 +145,8 @@ struct PersonalRecordings: Sendable {
         try await delete(where: "user_id = \(user)", in: transaction)
     }
 
-    func delete(withNumbers numbers: [String], in transaction: Transaction) async throws {
-        try await delete(where: "numbers && \(numbers)::text[]", in: transaction)
+    func delete(withNumbers numbers: [String], madeBy time: Date, in transaction: Transaction) async throws {
+        try await delete(where: "numbers && \(numbers)::text[] AND time <= \(time)", in: transaction)
     }
 
     private func delete(where condition: SQL, in transaction: Transaction) async throws {

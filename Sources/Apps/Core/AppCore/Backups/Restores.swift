@@ -46,6 +46,11 @@ struct Restores: Sendable {
         self.logger = logger
     }
 
+    /// Whether the cluster may have a backup's conversations while the database lacks their rows.
+    static func isUnfinished(in database: Database) async throws -> Bool {
+        try await !database.query("SELECT FROM restores WHERE state <> 'done'").isEmpty
+    }
+
     /// Runs a restore when `finish` asks for it. After a crash, the repeated request starts it again on any instance.
     @Sendable func run() async {
         for await _ in wakeUps.stream {
@@ -158,6 +163,8 @@ struct Restores: Sendable {
     }
 
     func storeFile(_ content: [UInt8], key: String) async throws {
+        guard BackupScope.isFileKey(key) else { return }
+        for feature in erasure.features { try await feature.willRestore(file: key, content: content) }
         try await services.database.transaction { transaction in
             if try await scope.hasFile(key, in: transaction) { try await services.files.put(content, key: key) }
         }

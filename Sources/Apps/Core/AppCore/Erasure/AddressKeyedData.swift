@@ -1,4 +1,5 @@
 import Database
+import Foundation
 
 /// Personal data that is also stored by phone number, email address or another identifier, without a customer's id.
 package protocol AddressKeyedData: PersonalData {
@@ -7,7 +8,8 @@ package protocol AddressKeyedData: PersonalData {
     /// Returns the spelling that ``storedIdentifiers(in:)`` has for one of the cluster's, if it can differ.
     func storedSpelling(of identifier: String) -> String?
     /// Deletes what is stored under the identifiers of erased customers. It must be safe to repeat.
-    func erase(identifiers: [String], in transaction: Transaction) async throws
+    /// - Parameter time: that of the erasure. Later input comes from a new customer, and stays.
+    func erase(identifiers: [String], receivedBy time: Date, in transaction: Transaction) async throws
     /// Returns the lists of a customer's export that depend on the identifiers.
     func export(_ subject: DataSubject, limit: Int) async throws -> KeyValuePairs<String, SQL>
 }

@@ -38,11 +38,11 @@ package struct ErasedIdentifiers: Sendable {
 
     /// Erases what any feature stores under these identifiers, also from the backups that are restored later.
     /// It leaves out those that a customer under a legal hold shares.
-    /// - Parameter time: that of the erasure, if it is known. Input that has arrived since then stays.
+    /// - Parameter time: that of the erasure, or else of its request. Input that has arrived since then stays.
     package func erase(
-        _ identifiers: [String], of customer: String, at time: Date? = nil, in transaction: Transaction
+        _ identifiers: [String], of customer: String, at time: Date, in transaction: Transaction
     ) async throws {
-        let time = min(time ?? services.now, services.now)
+        let time = min(time, services.now)
         var spellings: [String] = []
         var unshared: [String] = []
         for identifier in Self.spellings(of: identifiers) {
@@ -52,7 +52,7 @@ package struct ErasedIdentifiers: Sendable {
             if others.allSatisfy({ $0.createdAt >= time }) { unshared.append(identifier) }
         }
         try await eraseStored(spellings, at: time, in: transaction)
-        try await ErasureDigests(services: services).add(spellings, in: transaction)
+        try await ErasureDigests(services: services).add(spellings, at: time, in: transaction)
         try await InputsInFlight(services).didErase(unshared, of: customer, at: time, in: transaction)
     }
 
@@ -60,7 +60,16 @@ package struct ErasedIdentifiers: Sendable {
     func eraseFromRestored(fingerprint: String?, in transaction: Transaction) async throws {
         let erased = try await ErasureDigests(services: services)
             .erasedSinceBackup(fingerprint: fingerprint, in: transaction)
-        try await eraseStored(erased, at: .distantFuture, in: transaction)
+        for (time, identifiers) in erased { try await eraseStored(identifiers.sorted(), at: time, in: transaction) }
+        try await ErasureDigests(services: services).addRestored(in: transaction)
+    }
+
+    /// Whether an erasure would have deleted data of this time, had it been stored under the identifier then.
+    package func covers(_ identifier: String, at time: Date, in transaction: Transaction) async throws -> Bool {
+        guard try await ErasureDigests(services: services).covers(identifier, at: time, in: transaction) else {
+            return false
+        }
+        return try await !services.isHeld(identifier)
     }
 
     /// Returns a page of ``ErasureDigests``. The first page adds the erasures that the consumer may not have reached,
@@ -69,8 +78,11 @@ package struct ErasedIdentifiers: Sendable {
         let digests = ErasureDigests(services: services)
         var retained = cursor == nil ? try await page() : nil
         while let customers = retained?.items, !customers.isEmpty {
-            let spellings = Self.spellings(of: customers.flatMap(\.identifiers))
-            try await services.database.transaction { try await digests.add(spellings, in: $0) }
+            try await services.database.transaction {
+                for customer in customers {
+                    try await digests.add(Self.spellings(of: customer.identifiers), at: customer.requestedAt, in: $0)
+                }
+            }
             guard let next = retained?.nextCursor else { break }
             retained = try await page(after: next)
         }
@@ -79,7 +91,9 @@ package struct ErasedIdentifiers: Sendable {
 
     private func eraseStored(_ identifiers: [String], at time: Date, in transaction: Transaction) async throws {
         guard !identifiers.isEmpty else { return }
-        for data in services.addressKeyedData { try await data.erase(identifiers: identifiers, in: transaction) }
+        for data in services.addressKeyedData {
+            try await data.erase(identifiers: identifiers, receivedBy: time, in: transaction)
+        }
         let spellings = services.withStoredSpellings(identifiers)
         for case let data as any WaitingData in services.addressKeyedData {
             try await data.eraseWaiting(from: spellings, receivedBy: time, in: transaction)

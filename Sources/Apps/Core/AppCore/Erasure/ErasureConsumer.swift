@@ -22,8 +22,6 @@ struct ErasureConsumer: FeedConsumer {
     private static let lookupLimit = 16
     /// A lookup outlasts the failover of a node, because a failure restarts the whole resynchronization.
     private static let lookupAttempts = 5
-    /// The time for a repeated erasure, which must leave waiting input alone.
-    private static let never = Date(timeIntervalSince1970: 0)
 
     let name = "erasure"
     let eventTypes: EventSelection = ["erasure", "conversation.erased", "conversation.deleted", "customer.erased"]
@@ -51,19 +49,25 @@ struct ErasureConsumer: FeedConsumer {
             events.filter { $0.typeValue == type }
                 .map { String($0.subject.trimmingPrefix("conversation/")) }
         }
-        let reported = try events.filter { $0.typeValue == .erasureConversationErased }
-            .map { try $0.data(as: ConversationErased.self).conversation }
+        var times: [String: Date] = [:]
+        for event in events where [.conversationErased, .erasureConversationErased].contains(event.typeValue) {
+            let isOwn = event.typeValue == .conversationErased
+            let own = String(event.subject.trimmingPrefix("conversation/"))
+            let id = isOwn ? own : try event.data(as: ConversationErased.self).conversation
+            times[id] = min(event.time, times[id] ?? event.time)
+        }
         let erased = conversations(.conversationErased)
         try await ErasedConversations.add(erased, in: transaction)
-        try await erase(erased + reported, in: transaction)
+        for (id, time) in times { try await eraseByAddress(of: [id], at: time, in: transaction) }
+        try await erase(times.keys.sorted(), in: transaction)
         try await expire(conversations(.conversationDeleted), in: transaction)
         let customers = events.filter { $0.typeValue == .customerErased }
             .map { (String($0.subject.trimmingPrefix("customer/")), $0.time) }
-        try await erase(customers: customers, hasExactTimes: true, in: transaction)
+        try await erase(customers: customers, in: transaction)
         for event in events where event.typeValue == .erasurePurged {
             let purged = try event.data(as: Purged.self)
             let began = try await cluster.erasure(purged.erasure, awaiting: Self.participant)?.createdAt
-            try await erase(customers: purged.customers.map { ($0, began ?? Self.never) }, in: transaction)
+            try await erase(customers: purged.customers.map { ($0, began) }, in: transaction)
             try await confirmation.schedule(purged.erasure, in: transaction)
         }
     }
@@ -97,7 +101,7 @@ struct ErasureConsumer: FeedConsumer {
         if record.hasPrefix("conversation/"), try await ErasedConversations.contains(id, in: transaction) {
             try await erase([id], in: transaction)
         } else if record.hasPrefix("customer/"), try await cluster.customerRecords([id]).isEmpty {
-            try await erase(customers: [(id, Self.never)], in: transaction)
+            try await erase(customers: [(id, nil)], in: transaction)
         }
     }
 
@@ -105,6 +109,7 @@ struct ErasureConsumer: FeedConsumer {
     func eraseFromRestored(fingerprint: String?, in transaction: Transaction) async throws {
         try await lookUpStoredConversations(in: transaction) { erased, unknown in
             try await ErasedConversations.insert(erased, in: transaction)
+            try await eraseByAddress(of: erased + unknown, at: .distantFuture, in: transaction)
             try await erase(erased + unknown, in: transaction)
         }
         for feature in features {
@@ -119,18 +124,28 @@ struct ErasureConsumer: FeedConsumer {
         try await ErasedIdentifiers(services).eraseFromRestored(fingerprint: fingerprint, in: transaction)
     }
 
-    private func erase(
-        customers: [(id: String, time: Date)], hasExactTimes: Bool = false, in transaction: Transaction
-    ) async throws {
+    /// Without a time the erasure is a repetition, and leaves alone what is stored by address.
+    private func erase(customers: [(id: String, time: Date?)], in transaction: Transaction) async throws {
         guard !customers.isEmpty else { return }
         let ids = customers.map(\.id)
         let identifiers = ErasedIdentifiers(services)
-        let times = Dictionary(customers.map { ($0.id, $0.time) }, uniquingKeysWith: min)
+        let times = Dictionary(customers.compactMap { id, time in time.map { (id, $0) } }, uniquingKeysWith: min)
+        let timely = try await InputsInFlight(services).withoutLate(ids, in: transaction)
         for feature in features {
-            try await feature.erase(customers: ids, erasedAt: hasExactTimes ? times : [:], in: transaction)
+            try await feature.erase(
+                customers: feature is any WaitingData ? timely : ids, erasedAt: times, in: transaction)
         }
         for erased in try await identifiers.retained(of: ids) {
-            try await identifiers.erase(erased.identifiers, of: erased.id, at: times[erased.id], in: transaction)
+            guard let time = times[erased.id] else { continue }
+            try await identifiers.erase(erased.identifiers, of: erased.id, at: time, in: transaction)
+        }
+    }
+
+    private func eraseByAddress(of conversations: [String], at time: Date, in transaction: Transaction) async throws {
+        let timely = try await InputsInFlight(services).withoutLate(conversations, in: transaction)
+        guard !timely.isEmpty else { return }
+        for feature in features {
+            try await feature.eraseByAddress(of: timely, receivedBy: time, in: transaction)
         }
     }
 

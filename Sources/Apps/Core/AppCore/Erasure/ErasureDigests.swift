@@ -7,33 +7,65 @@ import Foundation
 /// the fingerprint of the instances' secret: every backup has it, also that of an earlier release, and the key file
 /// does not.
 ///
-/// Each hash has a number that rises in the order of commits. A backup stores the highest one.
+/// Each hash has a number that rises in the order of commits. A backup stores the highest one. `covers_until` is
+/// the time up to which data under the identifier is erased.
 struct ErasureDigests {
     static let schema = """
         CREATE TABLE erasure_digests (
-            digest text PRIMARY KEY, number bigint NOT NULL, erased_at timestamptz, unconfirmed_customer text);
+            digest text PRIMARY KEY, number bigint NOT NULL, erased_at timestamptz, unconfirmed_customer text,
+            covers_until timestamptz NOT NULL);
         CREATE INDEX ON erasure_digests (unconfirmed_customer) WHERE unconfirmed_customer IS NOT NULL;
         CREATE INDEX ON erasure_digests (number);
         """
     /// The names under which a restore receives the key file's entries, and the backup's highest number.
     private static let entriesTable = "erasure_digests"
     static let lastNumberTable = "last_erasure"
+    private static let restoredEntries: SQL = """
+        SELECT split_part(entry, ':', 1) AS digest, split_part(entry, ':', 2)::bigint AS number,
+            to_timestamp(split_part(entry, ':', 3)::bigint / 1000.0) AS covers_until
+        FROM restore_batches, unnest(string_to_array(content, ' ')) AS entry WHERE table_name = \(entriesTable)
+        """
 
     let services: Services
 
     /// The numbers follow the clock, so that those of two installations can be compared.
-    func add(_ identifiers: [String], in transaction: Transaction) async throws {
+    func add(_ identifiers: [String], at time: Date, in transaction: Transaction) async throws {
         guard !identifiers.isEmpty else { return }
         let milliseconds = Int(services.now.timeIntervalSince1970 * 1_000)
         try await transaction.lock("erasure digests")
         try await transaction.query(
             """
-            INSERT INTO erasure_digests
+            INSERT INTO erasure_digests AS old (digest, number, covers_until)
             SELECT DISTINCT \(sql: Self.digest(key: "\(services.signer.fingerprint)::text")),
-                greatest(\(milliseconds)::bigint, (SELECT max(number) + 1 FROM erasure_digests))
+                greatest(\(milliseconds)::bigint, (SELECT max(number) + 1 FROM erasure_digests)), \(time)::timestamptz
             FROM unnest(\(services.withStoredSpellings(identifiers))::text[]) AS identifier
-            ON CONFLICT (digest) DO UPDATE SET number = excluded.number
+            ON CONFLICT (digest) DO UPDATE
+            SET number = excluded.number, covers_until = greatest(old.covers_until, excluded.covers_until)
             """)
+    }
+
+    /// Adds the key file's entries of a restore.
+    func addRestored(in transaction: Transaction) async throws {
+        try await transaction.query(
+            """
+            INSERT INTO erasure_digests AS old (digest, number, covers_until)
+            SELECT digest, max(number), max(covers_until)
+            FROM (\(sql: Self.restoredEntries)) AS entry GROUP BY digest
+            ON CONFLICT (digest) DO UPDATE SET number = greatest(old.number, excluded.number),
+                covers_until = greatest(old.covers_until, excluded.covers_until)
+            """, timeout: .seconds(3_600))
+    }
+
+    /// Whether an erasure here, or one that a restore has added, covers data of this time.
+    func covers(_ identifier: String, at time: Date, in transaction: Transaction) async throws -> Bool {
+        try await !transaction.query(
+            """
+            SELECT FROM erasure_digests WHERE covers_until >= \(time) AND digest IN (
+                \(sql: digests(of: [identifier]))
+                UNION SELECT \(sql: Self.digest(key: "fingerprint"))
+                FROM restores, unnest(\([identifier])::text[]) AS identifier)
+            """
+        ).isEmpty
     }
 
     /// Returns a query with the column `digest`.
@@ -45,11 +77,12 @@ struct ErasureDigests {
             """
     }
 
-    /// Returns entries of the form `digest:number`, in the order of their digests.
+    /// Returns entries of the form `digest:number:milliseconds`, in the order of their digests.
     func entries(after cursor: String, limit: Int) async throws -> [String] {
         try await services.database.query(
             """
-            SELECT digest || ':' || number AS entry FROM erasure_digests
+            SELECT digest || ':' || number || ':' || (extract(epoch FROM covers_until) * 1000)::bigint AS entry
+            FROM erasure_digests
             WHERE digest > split_part(\(cursor), ':', 1) ORDER BY digest LIMIT \(limit)
             """
         ).map { try $0.get("entry") }
@@ -59,32 +92,29 @@ struct ErasureDigests {
         try await snapshot.query("SELECT max(number) FROM erasure_digests")[0].optional("max")
     }
 
-    /// Returns the identifiers in the restored tables that were erased after the backup.
+    /// Returns the identifiers in the restored tables that were erased after the backup, by their `covers_until`.
     /// - Parameter fingerprint: that of the backup, if the client has sent it.
-    func erasedSinceBackup(fingerprint: String?, in transaction: Transaction) async throws -> [String] {
+    func erasedSinceBackup(fingerprint: String?, in transaction: Transaction) async throws -> [Date: Set<String>] {
         let keys = Array(Set([fingerprint, services.signer.fingerprint].compactMap(\.self)))
         let later: SQL = """
-            SELECT digest FROM (
-                SELECT split_part(entry, ':', 1) AS digest, split_part(entry, ':', 2)::bigint AS number
-                FROM restore_batches, unnest(string_to_array(content, ' ')) AS entry
-                WHERE table_name = \(Self.entriesTable)
-                UNION ALL SELECT digest, number FROM erasure_digests) AS erased
+            SELECT digest, covers_until FROM (\(sql: Self.restoredEntries)
+                UNION ALL SELECT digest, number, covers_until FROM erasure_digests) AS erased
             WHERE number > (
                 SELECT coalesce(max(content::bigint), 0) FROM restore_batches
                 WHERE table_name = \(Self.lastNumberTable))
             """
-        var identifiers: Set<String> = []
+        var identifiers: [Date: Set<String>] = [:]
         for data in services.addressKeyedData {
             let rows = try await transaction.query(
                 """
-                SELECT DISTINCT identifier
+                SELECT identifier, max(covers_until)
                 FROM (\(sql: try await data.storedIdentifiers(in: transaction))) AS stored,
-                    unnest(\(keys)::text[]) AS fingerprint
-                WHERE \(sql: Self.digest(key: "fingerprint")) IN (\(sql: later))
+                    unnest(\(keys)::text[]) AS fingerprint, (\(sql: later)) AS later
+                WHERE \(sql: Self.digest(key: "fingerprint")) = digest GROUP BY identifier
                 """)
-            identifiers.formUnion(try rows.map { try $0.get("identifier") })
+            for row in rows { identifiers[try row.get("max"), default: []].insert(try row.get("identifier")) }
         }
-        return identifiers.sorted()
+        return identifiers
     }
 
     private static func digest(key: SQL) -> SQL {

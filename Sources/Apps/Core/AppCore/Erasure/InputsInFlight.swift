@@ -8,7 +8,8 @@ import TandemSDK
 /// whichever comes second starts a ``LateErasure``.
 package struct InputsInFlight: Sendable {
     /// A row with a `locator` stands for deleted input whose conversation is unknown, and has a random id for it.
-    /// `customer` is the record through which a ``LateErasure`` erases the conversation.
+    /// `customer` is the record through which a ``LateErasure`` erases the conversation. A row without a digest
+    /// stands for a record that late input has created.
     static let schema = """
         CREATE TABLE routed_inputs (
             conversation text,
@@ -76,10 +77,20 @@ package struct InputsInFlight: Sendable {
             """)
     }
 
-    /// Returns the conversations whose erasure extends to what is stored under their addresses. For a late one, the first
-    /// erasure has covered that, and anything newer must stay.
-    package func withoutLate(_ conversations: [String], in transaction: Transaction) async throws -> [String] {
-        try await transaction.query(
+    /// Records that a ``LateErasure`` is about to erase a customer, to which a stalled job can still link newer input.
+    func willErase(recreated customer: String) async throws {
+        try await services.database.query(
+            """
+            INSERT INTO routed_inputs (conversation, digest, received_at, routed_at, customer)
+            VALUES (\(customer), '', \(services.now), \(services.now), \(customer)) ON CONFLICT DO NOTHING
+            """)
+    }
+
+    /// Returns the conversations or customers whose erasure extends to the sender's other input. For a late one, the
+    /// first erasure has covered that, and anything newer must stay.
+    func withoutLate(_ conversations: [String], in transaction: Transaction) async throws -> [String] {
+        guard !conversations.isEmpty else { return [] }
+        return try await transaction.query(
             """
             SELECT unnest(\(conversations)::text[]) AS conversation
             EXCEPT SELECT conversation FROM routed_inputs WHERE conversation = ANY(\(conversations)) AND customer IS NOT NULL

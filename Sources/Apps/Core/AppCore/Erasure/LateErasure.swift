@@ -4,8 +4,8 @@ import TandemSDK
 
 /// Erases a conversation that ``InputsInFlight`` has marked, and the customer record that it created.
 ///
-/// The cluster erases only whole customers, and the person may have returned. So this waits for the conversation's end,
-/// and erases only a customer without addresses: no later contact can join that one.
+/// The person may have returned, and a stalled request can link a new conversation to that record at any time. So the
+/// record is erased without its conversations, and the marked one through a placeholder that nothing else can join.
 struct LateErasure: Sendable {
     private struct Mark: Decodable {
         let erasedAt: Date
@@ -15,8 +15,6 @@ struct LateErasure: Sendable {
     private static let pauses: ClosedRange<TimeInterval> = 2...60
     /// ``ErasureConsumer`` has normally removed the mark by then, but that of an earlier release does not.
     private static let recheckDelay: TimeInterval = 300
-    /// Lets a request finish that has already resolved an address, which the cluster limits to two seconds.
-    private static let settlingTime = Duration.seconds(5)
     /// A customer with more conversations or journey events counts as in use.
     private static let listLimit = 200
 
@@ -44,9 +42,19 @@ struct LateErasure: Sendable {
         }
         guard try await isRecreated(owner, by: job.key, mark) else { return try await leave(job.key) }
         guard conversation.endedAt != nil else { return wait(for: conversation) }
+        guard try await ErasedIdentifiers(services).areRetained else {
+            services.failures.report(
+                "an erasure waits for version floor 3", Problem.conflict("The cluster cannot undo a link yet."),
+                ["conversation": "\(conversation.id)"])
+            return wait(for: conversation)
+        }
         guard let all = try await conversations(ofUnused: owner) else { return try await isolate(conversation) }
         if let open = all.first(where: { $0.endedAt == nil }) { return wait(for: open) }
-        return try await detach(owner, version: version, with: all) ? erase(id) : wait(for: conversation)
+        if try await detach(owner, version: version, with: all) {
+            try await InputsInFlight(services).willErase(recreated: id)
+            try await services.complianceClient.eraseCustomerKeepingConversations(id)
+        }
+        return wait(for: conversation)
     }
 
     private static func placeholder(for conversation: String) -> String { "erased-\(conversation)" }
@@ -109,7 +117,6 @@ struct LateErasure: Sendable {
         let id = customer.id
         try await assign(late.map(\.id), to: id)
         _ = try await cluster.changeCustomer(id, Self.identifiers(of: nil), ifMatch: version)
-        try await Task.sleep(for: Self.settlingTime)
         let current = try await cluster.customerRecord(id).customer
         guard try await conversations(ofUnused: current)?.allSatisfy({ $0.endedAt != nil }) == true else {
             if !customer.allIdentifiers.isEmpty {
@@ -133,16 +140,7 @@ struct LateErasure: Sendable {
     /// Moves an ended conversation to a placeholder, which keeps its thread from reopening it. The next run erases that.
     private func isolate(_ conversation: Conversation) async throws -> JobKind.Outcome {
         guard conversation.endedAt != nil else { return wait(for: conversation) }
-        do {
-            if conversation.customerId != nil {
-                _ = try await cluster.unlinkCustomer(fromConversation: conversation.id)
-            }
-        } catch TandemError.refused(let problem) where problem.isBelowVersionFloor {
-            services.failures.report(
-                "an erasure waits for version floor 3", TandemError.refused(problem),
-                ["conversation": "\(conversation.id)"])
-            return wait(for: conversation)
-        }
+        if conversation.customerId != nil { _ = try await cluster.unlinkCustomer(fromConversation: conversation.id) }
         var fields = CustomerFields(name: "Erased customer")
         fields.externalIds = [Self.placeholder(for: conversation.id)]
         let placeholder = try await cluster.createCustomer(fields, key: Self.placeholder(for: conversation.id))

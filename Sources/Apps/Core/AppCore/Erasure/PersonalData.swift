@@ -9,6 +9,9 @@ package protocol PersonalData: Sendable {
     func conversations(after cursor: String, limit: Int) -> SQL
     /// Deletes everything that is stored for these conversations. It must be safe to repeat after a rollback.
     func erase(_ conversations: [String], in transaction: Transaction) async throws
+    /// Deletes what had arrived from these conversations' addresses when they were erased. It runs for all features
+    /// before any erases the conversations themselves.
+    func eraseByAddress(of conversations: [String], receivedBy time: Date, in transaction: Transaction) async throws
     /// Deletes the data of conversations whose retention period is over. By default it erases them.
     func expire(_ conversations: [String], in transaction: Transaction) async throws
     /// Returns the same data for the customer's export, as one query for each named list. Each has the JSON column
@@ -19,11 +22,13 @@ package protocol PersonalData: Sendable {
     func customers(after cursor: String, limit: Int) -> SQL?
     /// Deletes everything that is stored under these customers' ids. It must be safe to repeat.
     func erase(customers: [String], in transaction: Transaction) async throws
-    /// Does the same, given the times at which the cluster erased some of them.
+    /// Does the same, given the times of their erasures. A repeated erasure has none.
     func erase(customers: [String], erasedAt times: [String: Date], in transaction: Transaction) async throws
     /// Returns the same data for the export of a customer, whose merged records have these ids.
     func export(customers: [String], limit: Int) -> KeyValuePairs<String, SQL>
 
+    /// Runs before a restore stores a file. If the content shows that it was erased, this deletes its row.
+    func willRestore(file: String, content: [UInt8]) async throws
     /// Runs before this instance forwards a request to erase the customer. The cluster can still refuse it.
     func willErase(customer: String) async
     /// Whether the erasure may be confirmed, after its events were applied. If not, this runs again within seconds.
@@ -31,9 +36,13 @@ package protocol PersonalData: Sendable {
 }
 
 extension PersonalData {
+    package func eraseByAddress(
+        of conversations: [String], receivedBy time: Date, in transaction: Transaction
+    ) async throws {}
     package func customers(after cursor: String, limit: Int) -> SQL? { nil }
     package func erase(customers: [String], in transaction: Transaction) async throws {}
     package func export(customers: [String], limit: Int) -> KeyValuePairs<String, SQL> { [:] }
+    package func willRestore(file: String, content: [UInt8]) async throws {}
     package func willErase(customer: String) async {}
     package func hasFinished(_ erasure: AwaitedErasure) async throws -> Bool { true }
 

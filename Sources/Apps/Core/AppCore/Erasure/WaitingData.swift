@@ -10,6 +10,6 @@ package protocol WaitingData: AddressKeyedData {
 }
 
 extension WaitingData {
-    package func erase(identifiers: [String], in transaction: Transaction) async throws {}
+    package func erase(identifiers: [String], receivedBy time: Date, in transaction: Transaction) async throws {}
     package func hasInput(for conversation: String, after time: Date) async throws -> Bool { false }
 }

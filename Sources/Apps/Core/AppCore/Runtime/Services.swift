@@ -84,7 +84,7 @@ package final class Services: Sendable {
     }
 
     /// The personal data of all features, in the order of erasure.
-    var personalData: [any PersonalData] { declarations.inErasureOrder(features).compactMap { $0.personalData(self) } }
+    var personalData: [any PersonalData] { features.compactMap { $0.personalData(self) } }
 
     /// The kinds of data of all features, including those that this instance does not run.
     package var storedData: [DataKind] { DataKind.merged(DataKind.core + features.flatMap { $0.storedData }) }

@@ -109,7 +109,7 @@ struct ContactRoutes: Sendable {
         guard problems.isEmpty else { throw Problem.invalid(Array(problems.prefix(100))) }
         return try await call.services.database.transaction { transaction in
             let store = try await ContactStore(list: call["id"], in: transaction)
-            let saved = try await store.save(contacts, first: input.first)
+            let saved = try await store.save(contacts, first: input.first, at: call.services.now)
             if let index = saved.firstIndex(where: { $0 == nil }) {
                 throw Problem.invalid("/contacts/\(index)", "repeats an earlier contact, or its key")
             }
@@ -140,7 +140,7 @@ struct ContactRoutes: Sendable {
         }
         return ContactCount(
             contacts: try await call.services.database.transaction {
-                try await ContactData.erase(addresses: [address], call.services, in: $0)
+                try await ContactData.erase(addresses: [address], receivedBy: .distantFuture, call.services, in: $0)
             })
     }
 

@@ -1,6 +1,7 @@
 import AppCore
 import Channels
 import Database
+import Foundation
 
 /// Erases and exports the contacts and attempts that have the addresses of a customer's profile or conversations.
 package struct ContactData: AddressKeyedData {
@@ -10,14 +11,14 @@ package struct ContactData: AddressKeyedData {
         "SELECT DISTINCT conversation FROM campaign_attempts WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit)"
     }
 
-    package func erase(_ conversations: [String], in transaction: Transaction) async throws {
-        let timely = try await InputsInFlight(services).withoutLate(conversations, in: transaction)
-        let free = try await services.withoutHeld(addresses(of: timely, in: transaction))
-        try await Self.erase(addresses: free, services, in: transaction)
-        try await expire(conversations, in: transaction)
+    package func eraseByAddress(
+        of conversations: [String], receivedBy time: Date, in transaction: Transaction
+    ) async throws {
+        let free = try await services.withoutHeld(addresses(of: conversations, in: transaction))
+        try await Self.erase(addresses: free, receivedBy: time, services, in: transaction)
     }
 
-    package func expire(_ conversations: [String], in transaction: Transaction) async throws {
+    package func erase(_ conversations: [String], in transaction: Transaction) async throws {
         try await transaction.query(
             """
             UPDATE campaign_attempts SET conversation = NULL, address = NULL, detail = NULL
@@ -35,8 +36,9 @@ package struct ContactData: AddressKeyedData {
 
     package func storedSpelling(of identifier: String) -> String? { Self.address(identifier) }
 
-    package func erase(identifiers: [String], in transaction: Transaction) async throws {
-        try await Self.erase(addresses: identifiers.compactMap(Self.address), services, in: transaction)
+    package func erase(identifiers: [String], receivedBy time: Date, in transaction: Transaction) async throws {
+        try await Self.erase(
+            addresses: identifiers.compactMap(Self.address), receivedBy: time, services, in: transaction)
     }
 
     package func export(_ subject: DataSubject, limit: Int) async throws -> KeyValuePairs<String, SQL> {
@@ -62,15 +64,19 @@ package struct ContactData: AddressKeyedData {
     /// Returns the number of deleted contacts. A do-not-contact entry goes on applying, by the hash of its address.
     @discardableResult
     package static func erase(
-        addresses: [String], _ services: Services, in transaction: Transaction
+        addresses: [String], receivedBy time: Date, _ services: Services, in transaction: Transaction
     ) async throws -> Int {
         guard !addresses.isEmpty else { return 0 }
-        try await Consents(services, in: transaction).erase(addresses)
+        try await Consents(services, in: transaction).erase(addresses, receivedBy: time)
+        // A later attempt stays only with its contact.
         try await transaction.query(
-            "UPDATE campaign_attempts SET address = NULL, detail = NULL WHERE address = ANY(\(addresses))")
+            """
+            UPDATE campaign_attempts SET address = NULL, detail = NULL WHERE address = ANY(\(addresses))
+                AND (began <= \(time) OR NOT EXISTS (SELECT FROM contacts WHERE id = contact AND saved_at > \(time)))
+            """)
         try await transaction.query(
             "UPDATE do_not_contact SET address = NULL WHERE id = ANY(\(addresses.map(\.digest)))")
-        return try await ContactStore.delete(.addresses(addresses), in: transaction)
+        return try await ContactStore.delete(.addresses(addresses, savedBy: time), in: transaction)
     }
 
     private static func address(_ identifier: String) -> String? {

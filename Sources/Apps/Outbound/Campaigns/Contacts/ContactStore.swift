@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import Foundation
 import JSONDocuments
 
 /// The contacts of the lists. An instance writes one batch.
@@ -11,14 +12,15 @@ struct ContactStore {
         case member(Int, of: String)
         case contact(Int)
         /// The contacts of all lists that have one of these addresses.
-        case addresses([String])
+        case addresses([String], savedBy: Date)
 
         fileprivate var condition: SQL {
             switch self {
             case .list(let list): "list = \(list)"
             case .member(let id, let list): "list = \(list) AND id = \(id)"
             case .contact(let id): "id = \(id)"
-            case .addresses(let addresses): "addresses && \(addresses)::text[]"
+            case .addresses(let addresses, let time):
+                "addresses && \(addresses)::text[] AND (saved_at > \(time)) IS NOT TRUE"
             }
         }
     }
@@ -39,19 +41,23 @@ struct ContactStore {
 
     /// Adds contacts, or replaces the values of those with the same keys.
     /// Returns nil for each whose key the batch already has.
-    func save(_ contacts: [ContactReader.Contact], first isFirst: Bool) async throws -> [(id: Int, isNew: Bool)?] {
+    /// - Parameter time: when the values arrived, so that an earlier erasure leaves them. Nil for a copy.
+    func save(
+        _ contacts: [ContactReader.Contact], first isFirst: Bool, at time: Date?
+    ) async throws -> [(id: Int, isNew: Bool)?] {
         var seen: Set<String> = []
         let distinct = contacts.filter { seen.insert($0.key).inserted }
         let rows = try await transaction.query(
             """
-            INSERT INTO contacts AS old (list, key, batch, is_first, cells, addresses)
-            SELECT \(list), key, \(batch), \(isFirst), cells::jsonb, string_to_array(addresses, ' ')
+            INSERT INTO contacts AS old (list, key, batch, is_first, cells, addresses, saved_at)
+            SELECT \(list), key, \(batch), \(isFirst), cells::jsonb, string_to_array(addresses, ' '),
+                \(time)::timestamptz
             FROM unnest(\(distinct.map(\.key))::text[],
                 \(distinct.map { JSONValue.object($0.values.map { .init($0, .text($1)) }).encodedText })::text[],
                 \(distinct.map { $0.addresses.joined(separator: " ") })::text[]) AS given (key, cells, addresses)
             ON CONFLICT (list, key) DO UPDATE
             SET batch = excluded.batch, is_first = excluded.is_first, cells = excluded.cells,
-                addresses = excluded.addresses
+                addresses = excluded.addresses, saved_at = excluded.saved_at
             WHERE old.batch <> excluded.batch RETURNING id, key, xmax = 0 AS is_new
             """, timeout: .seconds(60))
         var saved: [String: (id: Int, isNew: Bool)] = [:]

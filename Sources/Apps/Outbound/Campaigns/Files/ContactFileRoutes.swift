@@ -48,9 +48,10 @@ struct ContactFileRoutes: Sendable {
         let rows = try await run.open(ContactImporter(list.columns, country: stores.country(or: list.country)))
         try await run.transaction { transaction in
             guard !run.isDryRun else { return try await predict(rows, for: call["id"], in: transaction) }
+            let began = call.services.now
             let store = try await ContactStore(list: call["id"], in: transaction)
             try await rows.store { contacts in
-                try await store.save(contacts, first: false).map { saved in
+                try await store.save(contacts, first: false, at: began).map { saved in
                     saved.map { $0.isNew ? .created : .updated } ?? Self.repetition
                 }
             }

@@ -52,7 +52,7 @@ struct FollowUp {
                     "a rule could not add a contact to a list", cause, ["campaign": "\(plan.id)"])
             }
             let store = try await ContactStore(list: target, in: transaction)
-            _ = try await store.save([contact], first: false)
+            _ = try await store.save([contact], first: false, at: nil)
             try await store.close(stores.services)
         case .skip, .preview, .retry, .finish: break
         }

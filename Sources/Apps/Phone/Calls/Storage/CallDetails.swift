@@ -57,8 +57,8 @@ enum CallDetails {
         try await anonymize(where: "conversation = ANY(\(conversations))", in: transaction)
     }
 
-    static func anonymize(numbers: [String], in transaction: Transaction) async throws {
-        try await anonymize(where: "numbers && \(numbers)::text[]", in: transaction)
+    static func anonymize(numbers: [String], begunBy time: Date, in transaction: Transaction) async throws {
+        try await anonymize(where: "numbers && \(numbers)::text[] AND began <= \(time)", in: transaction)
     }
 
     /// The counts stay.

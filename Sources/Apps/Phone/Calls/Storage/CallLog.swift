@@ -82,9 +82,9 @@ struct CallLog: AddressKeyedData {
         try await !SetAsideFiles.hasErasedFolders(since: erasure.createdAt, in: services.database)
     }
 
-    func erase(identifiers: [String], in transaction: Transaction) async throws {
+    func erase(identifiers: [String], receivedBy time: Date, in transaction: Transaction) async throws {
         try await SetAsideFiles.erase(naming: identifiers, at: services.now, in: transaction)
-        try await CallDetails.anonymize(numbers: identifiers, in: transaction)
+        try await CallDetails.anonymize(numbers: identifiers, begunBy: time, in: transaction)
     }
 
     func export(_ subject: DataSubject, limit: Int) async throws -> KeyValuePairs<String, SQL> {

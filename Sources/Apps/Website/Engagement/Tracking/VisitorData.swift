@@ -42,8 +42,9 @@ struct VisitorData: AddressKeyedData {
         "SELECT email AS identifier FROM web_visitors"
     }
 
-    func erase(identifiers: [String], in transaction: Transaction) async throws {
-        try await erase(where: "email = ANY(\(identifiers))", in: transaction)
+    func erase(identifiers: [String], receivedBy time: Date, in transaction: Transaction) async throws {
+        let isNew: SQL = "(SELECT min(began) FROM web_visits WHERE visitor = web_visitors.id) > \(time)"
+        try await erase(where: "email = ANY(\(identifiers)) AND (\(sql: isNew)) IS NOT TRUE", in: transaction)
     }
 
     /// An address that a visitor has typed proves nothing, so the export does not search by it.

@@ -55,7 +55,7 @@ struct FilteredFolder: Sendable {
                     (mailbox, fingerprint, division, reason, sender, sender_name, subject, party, file, time, party_due)
                 SELECT \(mailbox), \(mail.key), \(division), \(reason.rawValue), \(parsed.from?.address),
                     \(parsed.from?.name?.storable(200)), \(parsed.subject.storable(500)),
-                    \(party), \(file.id), \(services.now), NULL WHERE NOT \(sql: isErased)
+                    \(party), \(file.id), \(mail.acceptedAt ?? services.now), NULL WHERE NOT \(sql: isErased)
                 ON CONFLICT DO NOTHING RETURNING id
                 """)
             guard let row = rows.first else { return try await files.deleteUnused(ids: [file.id], in: transaction) }

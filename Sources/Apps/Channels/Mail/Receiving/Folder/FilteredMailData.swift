@@ -13,13 +13,13 @@ struct FilteredMailData: WaitingData {
     /// No row belongs to a conversation.
     func conversations(after cursor: String, limit: Int) -> SQL { "SELECT '' AS conversation WHERE false" }
 
-    func expire(_ conversations: [String], in transaction: Transaction) async throws {}
+    func erase(_ conversations: [String], in transaction: Transaction) async throws {}
 
-    func erase(_ conversations: [String], in transaction: Transaction) async throws {
-        let timely = try await InputsInFlight(services).withoutLate(conversations, in: transaction)
-        let condition = try await Self.isParty(of: timely, in: transaction)
+    func eraseByAddress(of conversations: [String], receivedBy time: Date, in transaction: Transaction) async throws {
+        let condition = try await Self.isParty(of: conversations, in: transaction)
         let rows = try await transaction.query("SELECT DISTINCT party FROM mail_filtered WHERE \(sql: condition)")
-        try await erase(identifiers: services.withoutHeld(rows.map { try $0.get("party") }), in: transaction)
+        try await erase(
+            identifiers: services.withoutHeld(rows.map { try $0.get("party") }), receivedBy: time, in: transaction)
     }
 
     func storedIdentifiers(in transaction: Transaction) async throws -> SQL {
@@ -34,16 +34,20 @@ struct FilteredMailData: WaitingData {
 
     func storedSpelling(of identifier: String) -> String? { Self.party(identifier) }
 
+    func willRestore(file: String, content: [UInt8]) async throws {
+        try await PartyBackfill(services: services).read(file: file, content: content)
+    }
+
     func hasFinished(_ erasure: AwaitedErasure) async throws -> Bool {
         try await PartyBackfill(services: services).readBatch()
     }
 
-    func erase(identifiers: [String], in transaction: Transaction) async throws {
+    func erase(identifiers: [String], receivedBy time: Date, in transaction: Transaction) async throws {
         guard !identifiers.isEmpty else { return }
         // With this lock, either the deletion sees a party that is being read, or its reader sees this erasure.
         try await transaction.query("SELECT FROM mail_filtered WHERE party_due IS NOT NULL ORDER BY id FOR UPDATE")
         try await FilteredFolder(services: services).delete(
-            where: "party = ANY(\(identifiers.map(Self.party)))", in: transaction)
+            where: "party = ANY(\(identifiers.map(Self.party))) AND time <= \(time)", in: transaction)
     }
 
     func export(_ subject: DataSubject, limit: Int) async throws -> KeyValuePairs<String, SQL> {
