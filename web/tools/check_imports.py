@@ -28,6 +28,8 @@ MAY_USE: dict[str, list[str]] = {
     # These scripts run on customers' sites and must stay small, so they use single files that need no React.
     "site": [
         "shared/api/errorReports.ts",
+        "shared/api/Heartbeat.ts",
+        "shared/api/pushes.ts",
         "shared/api/generated.ts",
         "shared/phone/audio/microphone.ts",
         "shared/phone/audio/peer.ts",

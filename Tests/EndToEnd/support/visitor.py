@@ -43,11 +43,11 @@ class Visitor:
         """Uploads a file that must be accepted, and returns its id."""
         return str(self.api.call("POST", "/widget/files", params={"name": name}, content=content)["id"])
 
-    def connect(self) -> EventSocket:
+    def connect(self, **hello: Json) -> EventSocket:
         """Opens the widget's socket and waits until it is live."""
         socket = EventSocket(self.api, "/widget/events")
         self._sockets.append(socket)
-        socket.send("hello", token=self.token)
+        socket.send("hello", token=self.token, **hello)
         socket.expect("ready")
         return socket
 

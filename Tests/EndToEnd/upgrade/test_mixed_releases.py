@@ -4,9 +4,12 @@ import os
 from pathlib import Path
 
 import pytest
+from playwright.sync_api import expect
 
 from support.api import Api, refused
+from support.browser import People
 from support.centre import Centre
+from support.desktop_page import DesktopPage
 from support.flow_runs import step
 from support.instance import Instance
 from support.postgres import Postgres
@@ -14,6 +17,7 @@ from support.processes import ROOT
 from support.sockets import EventSocket
 from support.visitor import message
 from support.waiting import until
+from support.widget_page import WidgetPage
 from support.work import Work
 
 OLD_PROGRAM = Path(os.environ.get("TANDEM_OLD_PROGRAMS", ROOT / ".build-5f47f1c/.build/release"), "tandem-apps")
@@ -57,6 +61,26 @@ def test_a_message_that_is_repeated_across_releases_and_an_outage_is_posted_once
     assert [item["text"] for item in at_old.get("/widget/messages")["items"]] == ["Hello", "Before", "During"]
     new.launch()
     new.wait_until_ready()
+
+
+@pytest.mark.parametrize("at_old", ["desktop", "widget"])
+def test_new_pages_chat_through_an_old_instance(mixed, browser, site, at_old):
+    _, old, new, centre = mixed
+    for_desktop, for_widget = (old, new) if at_old == "desktop" else (new, old)
+    queue = centre.queue()
+    with People(browser, for_desktop.url, site) as people:
+        desktop = DesktopPage(people.signed_in(centre.agent("Ann Lee", queue)))
+        widget = WidgetPage(people.visitor(centre.deployment(queue), via=for_widget.url)).start()
+        widget.send("Hello")
+        expect(desktop.page.get_by_role("list", name="My queues")).to_contain_text("1 waiting")
+        desktop.go_on_queue().accept_offer()
+        desktop.send("Hi")
+        expect(desktop.log).to_contain_text("Read")
+        widget.send("Thanks")
+        desktop.expect_messages(["Hello", "Hi", "Thanks"])
+        expect(widget.receipt).to_contain_text("Read")
+        desktop.end()
+        expect(widget.new_chat_button).to_be_visible()
 
 
 def test_each_release_accepts_and_ends_the_sessions_of_the_other(mixed):

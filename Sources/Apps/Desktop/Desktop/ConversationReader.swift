@@ -1,4 +1,5 @@
 import AppCore
+import MessageStore
 import TandemSDK
 
 /// A user who may read a conversation's transcript, and therefore its notes, read marks and files.
@@ -15,6 +16,10 @@ package struct ConversationReader {
         self.conversation = conversation
         messageCount =
             try await services.cluster.client(for: user).messages(in: conversation, limit: 1).last?.number ?? 0
+    }
+
+    func markRead(_ number: Int, _ services: Services) async throws -> ReadMarks {
+        try await ReadMarks.advance(conversation, agent: min(number, messageCount), services)
     }
 }
 

@@ -19,8 +19,7 @@ struct ConversationRoutes: Sendable {
             },
             Route(.put, marks, "Record how far the agent has read", access: .conversation(.useDesktop)) {
                 (call: Call, reader: ConversationReader, mark: ReadMarkInput) in
-                try await ReadMarks.advance(
-                    reader.conversation, agent: min(mark.number, reader.messageCount), call.services)
+                try await reader.markRead(mark.number, call.services)
             },
             Route(
                 .post, files, "Upload a file to attach to a message", access: .conversation(.useDesktop),

@@ -1,7 +1,6 @@
 import AppCore
 import Foundation
 import JSONDocuments
-import MessageStore
 import TandemSDK
 
 /// The one event connection of a browser tab. `docs/integrator/applications-api.md` has its protocol.
@@ -10,7 +9,7 @@ import TandemSDK
 /// from the instance's shared stream, for those that the tab watches and the user may read.
 struct TabConnection {
     private struct Watch {
-        let subscription: Hub.Subscription
+        let subscription: ConversationWatch
         let checkedAt: Date
     }
 
@@ -22,6 +21,10 @@ struct TabConnection {
     private let services: Services
     private let socket: WebSocket
     private let user: Principal
+    private let agent: StatePush
+    private var isPushing = false
+    /// Retains the sources of the agent's pushes, once the tab has asked for them.
+    private var agentSubscriptions: [any Sendable] = []
     /// The conversations that the tab asked for.
     private var wanted: Set<String> = []
     private var watches: [String: Watch] = [:]
@@ -31,6 +34,7 @@ struct TabConnection {
         self.services = services
         self.socket = socket
         self.user = user
+        agent = .agent(user, socket, services)
     }
 
     static func serve(_ call: Call, _ socket: WebSocket) async throws {
@@ -58,8 +62,9 @@ struct TabConnection {
         }
         defer { withExtendedLifetime((hints, outages)) {} }
         if !services.hasDatabase { socket.send(hint: TabHint.degraded) }
-        async let _: Void = followAgent(user, services, socket)
         var tab = TabConnection(services, socket, user)
+        let agent = tab.agent
+        async let _: Void = followAgent(user, agent, services, socket)
         // Closing makes the tab reconnect with its new rights.
         let close: @Sendable ((any Error)?) -> Void = { error in
             if let error { socket.close(for: error) } else { socket.close(code: 1_000, reason: "") }
@@ -70,6 +75,11 @@ struct TabConnection {
             switch message["type"]?.text {
             case "watch": try await tab.watch(message["conversations"]?.list?.compactMap(\.text) ?? [])
             case "typing": tab.signalTyping(in: message["conversation"]?.text ?? "")
+            case "push":
+                tab.isPushing = true
+                socket.send(["type": "pushing"])
+            case "refresh": tab.refresh(try StatePush.Refresh(message))
+            case "read": try tab.markRead(message)
             case "pong": await tab.checkAccess(announcing: false)
             case "token":
                 token = message["token"]?.text
@@ -81,8 +91,10 @@ struct TabConnection {
         }
     }
 
-    private static func followAgent(_ user: Principal, _ services: Services, _ socket: WebSocket) async {
-        guard user.clusterRoles.contains(.agent), user.has(.useDesktop) else { return socket.send(hint: TabHint.ready) }
+    private static func followAgent(
+        _ user: Principal, _ agent: StatePush, _ services: Services, _ socket: WebSocket
+    ) async {
+        guard user.isDesktopAgent else { return socket.send(hint: TabHint.ready) }
         var announced: TabHint?
         var hasOpened = false
         func announce(_ state: TabHint) {
@@ -95,7 +107,9 @@ struct TabConnection {
                     ["agent:\(user.id)"], renewEvery: ClusterGateway.streamRenewal
                 ) {
                     switch $0 {
-                    case .event(let event): socket.send(event)
+                    case .event(let event):
+                        socket.send(event)
+                        agent.didChange()
                     case .reset: socket.send(hint: TabHint.reset)
                     case .unavailable: announce(.offline)
                     case .opened:
@@ -112,6 +126,28 @@ struct TabConnection {
                 announce(.ready)
             }
         } while (try? await Task.sleep(for: refusalPause)) != nil
+    }
+
+    private mutating func refresh(_ request: StatePush.Refresh) {
+        for watch in watches.values { watch.subscription.state.refresh(request) }
+        guard agent.refresh(request), agentSubscriptions.isEmpty, user.isDesktopAgent else { return }
+        agentSubscriptions = [
+            // Work can be assigned without an offer, and then the agent's own stream may have no event.
+            services.hub.subscribe(to: Hub.topic(agent: user.id)) { [agent] update in
+                if case .event(let event) = update, !event.concernsMessage { agent.didChange() }
+            },
+            services.activity.watchQueues(of: user.id) { [socket] queues in
+                socket.send(["type": "queues", "items": .list(queues.map(\.json))])
+            },
+        ]
+    }
+
+    private func markRead(_ frame: JSONValue) throws {
+        guard let conversation = frame["conversation"]?.text, let number = frame["number"]?.integer, number > 0 else {
+            throw Problem.malformed("A read mark needs a conversation and a message's number.")
+        }
+        guard let watch = watches[conversation] else { return socket.refuseMark(in: conversation) }
+        watch.subscription.markRead(Int(number))
     }
 
     private mutating func watch(_ conversations: [String]) async throws {
@@ -158,18 +194,8 @@ struct TabConnection {
         }
     }
 
-    private func subscribe(_ conversation: String) -> Hub.Subscription {
-        services.hub.subscribe(to: Hub.topic(conversation: conversation)) { [socket, me = user.id] update in
-            switch update {
-            case .event(let event): socket.send(event)
-            case .reset: break
-            case .signal(let signal) where signal.details["agent"] != me:
-                let details = signal.details.map { JSONValue.Member($0.key, .text($0.value)) }
-                socket.send(
-                    .object([.init("type", .text(signal.name)), .init("conversation", .text(conversation))] + details))
-            case .signal: break
-            }
-        }
+    private func subscribe(_ conversation: String) -> ConversationWatch {
+        ConversationWatch(conversation, for: user, agent: isPushing ? agent : nil, socket, services)
     }
 
     private mutating func signalTyping(in conversation: String) {
@@ -180,6 +206,6 @@ struct TabConnection {
     }
 }
 
-extension WebSocket {
-    fileprivate func send(_ event: TandemEvent) { send(encoded: #"{"type":"event","event":\#(event.json)}"#.utf8) }
+extension Principal {
+    fileprivate var isDesktopAgent: Bool { clusterRoles.contains(.agent) && has(.useDesktop) }
 }

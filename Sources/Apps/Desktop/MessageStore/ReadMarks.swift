@@ -23,7 +23,20 @@ package struct ReadMarks: APIModel {
                 agent = greatest(read_marks.agent, excluded.agent)
             RETURNING *
             """)
-        services.hub.publish(ConversationSignal.read.on(conversation, ["from": agent > 0 ? "agent" : "customer"]))
-        return try rows[0].decode()
+        let marks: ReadMarks = try rows[0].decode()
+        let details = ["from": agent > 0 ? "agent" : "customer", signalDetail: "\(marks.customer) \(marks.agent)"]
+        services.hub.publish(ConversationSignal.read.on(conversation, details))
+        return marks
+    }
+}
+
+extension ReadMarks {
+    package static let signalDetail = "numbers"
+
+    /// Returns nil for any other signal than `read`, and for one from release 5f47f1c.
+    package init?(_ signal: Signal) {
+        let numbers = signal.details[Self.signalDetail]?.split(separator: " ").compactMap { Int($0) } ?? []
+        guard numbers.count == 2 else { return nil }
+        self.init(customer: numbers[0], agent: numbers[1])
     }
 }

@@ -12,6 +12,16 @@ struct ChatVisitor: Sendable {
     let stored: Visitor?
 }
 
+extension ChatVisitor {
+    fileprivate init(_ stored: Visitor, origin: String?, now: Date) {
+        let session = stored.session
+        let renewed = VisitorToken(
+            session: session.id, deployment: session.deployment, origin: origin, conversations: session.conversations,
+            now: now)
+        self.init(token: renewed, conversations: session.conversations, stored: stored)
+    }
+}
+
 /// Authenticates the requests of open chats. During an outage, the token and the cluster replace the session's rows.
 struct ChatAccess: Sendable {
     /// Enough of a conversation's newest messages to include one of the visitor.
@@ -50,12 +60,18 @@ struct ChatAccess: Sendable {
         guard let stored = try await services.ifDatabaseAvailable({ try await visitors.load(token) }) else {
             return try await loadFromCluster(token, call)
         }
-        let session = stored.session
-        try visitors.admit(call, to: stored.deployment, id: session.deployment)
-        let renewed = VisitorToken(
-            session: session.id, deployment: session.deployment, origin: call.request.headers[.origin] ?? token.origin,
-            conversations: session.conversations, now: now)
-        return ChatVisitor(token: renewed, conversations: session.conversations, stored: stored)
+        try visitors.admit(call, to: stored.deployment, id: stored.session.deployment)
+        return ChatVisitor(stored, origin: call.request.headers[.origin] ?? token.origin, now: now)
+    }
+
+    /// Repeats the checks of ``load(_:_:)`` for an open socket, whose origin was among those `allowed`.
+    /// - Throws: also during an outage, and if the deployment now lists other origins.
+    func reload(_ token: VisitorToken, origin: String?, allowed: [String]?) async throws -> ChatVisitor {
+        let now = services.now
+        try visitors.use(token)
+        let stored = try await services.failingFast { try await visitors.load(token) }
+        guard stored.deployment.allowedOrigins == allowed else { throw Problem.conflict("The origins have changed.") }
+        return ChatVisitor(stored, origin: origin ?? token.origin, now: now)
     }
 
     private func loadFromCluster(_ token: VisitorToken, _ call: Call) async throws -> ChatVisitor {

@@ -67,6 +67,14 @@ struct VisitorThread: Sendable {
         }
     }
 
+    func markRead(_ message: MessageID) async throws {
+        // The cluster comes first, so that the agent sees the receipt during an outage too.
+        try await report(.read, upTo: message)
+        _ = try await services.failingFast { [services] in
+            try await ReadMarks.advance(message.conversation, customer: message.number, services)
+        }
+    }
+
     /// Returns the session's messages after `cursor`, oldest first.
     func messages(of visitor: ChatVisitor, after cursor: MessageID?) async throws -> [WidgetMessage] {
         var result: [WidgetMessage] = []

@@ -53,12 +53,17 @@ package struct Visitors: Sendable {
                 401, "invalid-token", "The token is not valid",
                 "The widget token is missing, or was not issued by this server.")
         }
+        try use(token)
+        return token
+    }
+
+    /// Checks a verified token's expiry, and counts a request of its session.
+    func use(_ token: VisitorToken) throws {
         guard services.now < token.expires else {
             throw Problem(
                 401, "token-expired", "The token has expired", "The widget token has expired. Start a new session.")
         }
         try requestsBySession.take(token.session, now: services.now)
-        return token
     }
 
     /// Reads the session and its deployment. The caller must then `admit` the request.

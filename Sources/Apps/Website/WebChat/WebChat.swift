@@ -51,7 +51,7 @@ package enum WebChat: ServiceLineSource {
         let access = ChatAccess(services, deployments: deployments)
         let thread = VisitorThread(services, sessions: sessions)
         let presence = VisitorPresence(services, sessions: sessions)
-        let socket = WidgetSocket(services: services, access: access, presence: presence)
+        let socket = WidgetSocket(services: services, access: access, thread: thread, presence: presence)
         let direct = DirectChat(messages: DirectMessages(channel: channel, services), cluster: thread.cluster)
         let timeouts = ChatTimeoutJob(
             services: services, deployments: deployments, sessions: sessions, thread: thread, presence: presence)

@@ -100,12 +100,7 @@ struct WidgetRoutes: Sendable {
     @Sendable private func markRead(
         _ call: Call, _ visitor: ChatVisitor, _ mark: WidgetReadMark
     ) async throws -> NoContent {
-        let message = try MessageID(mark.message, in: visitor.conversations)
-        // The cluster comes first, so that the agent sees the receipt during an outage too.
-        try await thread.report(.read, upTo: message)
-        _ = try await call.services.failingFast { [services = call.services] in
-            try await ReadMarks.advance(message.conversation, customer: message.number, services)
-        }
+        try await thread.markRead(MessageID(mark.message, in: visitor.conversations))
         return NoContent()
     }
 

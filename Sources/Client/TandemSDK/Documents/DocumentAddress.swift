@@ -5,6 +5,8 @@ package enum DocumentAddress: Sendable {
     case version(DocumentKind, String, number: Int? = nil)
     case conversation(String)
     case explanations(conversation: String)
+    case messages(conversation: String, after: Int, limit: Int)
+    case offers(agent: String)
     case workItem(String)
     case customer(String)
     case customerOfConversation(String)
@@ -18,6 +20,9 @@ package enum DocumentAddress: Sendable {
             TandemClient.target([kind.rawValue, id, "versions", number?.description ?? "latest"])
         case .conversation(let id): TandemClient.target(["conversations", id])
         case .explanations(let id): TandemClient.target(["conversations", id, "explanations"])
+        case .messages(let id, let after, let limit):
+            TandemClient.target(["conversations", id, "messages"], query: ["after": "\(after)", "limit": "\(limit)"])
+        case .offers(let agent): TandemClient.target(["agents", agent, "offers"])
         case .workItem(let id): TandemClient.target(["workitems", id])
         case .customer(let id): TandemClient.target(["customers", id])
         case .customerOfConversation(let id): TandemClient.target(["conversations", id, "customer"])

@@ -82,6 +82,25 @@ def test_typing_messages_read_marks_notes_and_files_cross_instances(centre, seco
         assert [note["text"] for note in agent.get(f"{chat.path}/notes")["items"]] == ["Paid twice"]
 
 
+def test_pushed_messages_and_read_marks_cross_instances(centre, second):
+    chat = centre.chat()
+    widget = chat.visitor.connect(push=True)
+    agent = same_session(chat.agent, second)
+    with EventSocket(agent, "/session/events") as desktop:
+        desktop.send("push")
+        desktop.watch(chat.id)
+
+        chat.visitor.say("Anybody there?")
+        desktop.expect("event", message=agent.get(f"{chat.path}/messages")["items"][0])
+        desktop.send("read", conversation=chat.id, number=99)
+        widget.expect("read", message=f"{chat.id}:2")
+
+        agent.post(f"{chat.path}/messages", {"text": "Yes"})
+        widget.expect("messages", items=chat.visitor.messages()[2:])
+        widget.send("read", message=f"{chat.id}:3")
+        desktop.expect("read", marks={"agent": 2, "customer": 3})
+
+
 def test_a_message_that_is_repeated_at_the_other_instance_is_stored_once(centre, second):
     visitor = centre.visitor(centre.deployment(centre.queue()))
     body = message("Hello")

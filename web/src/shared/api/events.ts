@@ -1,16 +1,20 @@
 import { Store } from "../state";
 import type * as Api from "./generated";
+import { Heartbeat } from "./Heartbeat";
 import { isDegraded } from "./outage";
+import { Pushes } from "./pushes";
 import { basePath } from "./request";
 import { refreshSession } from "./session";
 import { bearerToken } from "./sessionState";
 
 export type CloudEvent = Omit<Api.CloudEvent, "data"> & { data?: Record<string, unknown> };
 
-/** A frame from the server. After `ready` and `reset`, load everything again; treat the others as hints. */
+/** A frame from the server. After `ready` and `reset`, load everything again. */
 export type ServerEvent =
-  | Exclude<Api.TabServerFrame, { type: "ping" | "event" }>
-  | { type: "event"; event: CloudEvent };
+  | Exclude<Api.TabServerFrame, { type: "ping" | "event" | "read" | "queues" }>
+  | { type: "event"; event: CloudEvent; message?: Api.Message }
+  | { type: "read"; conversation: string; marks?: Api.ReadMarks }
+  | { type: "queues"; items: Api.AgentQueue[] };
 
 /** `reconnecting`: the socket is lost. `offline`: the socket is open, but the server reaches no routing node. */
 export type ConnectionState = "connecting" | "live" | "reconnecting" | "offline";
@@ -19,8 +23,6 @@ export const connectionState = new Store<ConnectionState>("connecting");
 
 /** The server pings every 10 s, so this much silence means that the connection is dead. */
 const silenceLimitMs = 25_000;
-/** A machine that has taken over the server's address resets the connection only when the page sends something. */
-const heartbeatMs = 3000;
 const firstDelayMs = 250;
 const maxDelayMs = 5000;
 const typingIntervalMs = 2000;
@@ -33,7 +35,8 @@ class EventStream {
   private socket: WebSocket | undefined;
   /** The silence timer while there is a socket, and the reconnection timer otherwise. */
   private timer: number | undefined;
-  private heartbeat: number | undefined;
+  private readonly heartbeat = new Heartbeat(() => this.send({ type: "pong" }));
+  readonly pushes = new Pushes((frame) => this.send(frame));
   private failures = 0;
   /** The present socket's server reports an outage before `ready`. */
   private hasOutage = false;
@@ -89,6 +92,13 @@ class EventStream {
     this.send({ type: "typing", conversation });
   }
 
+  /** Sends a read mark, or returns false if the socket cannot take it. */
+  markRead(conversation: string, number: number): boolean {
+    const isPossible = this.pushes.has(`conversation/${conversation}`);
+    if (isPossible) this.send({ type: "read", conversation, number });
+    return isPossible;
+  }
+
   private connect(): void {
     this.disconnect();
     this.hasOutage = false;
@@ -96,6 +106,7 @@ class EventStream {
     const socket = new WebSocket(`${location.origin.replace(/^http/, "ws")}${basePath}/session/events${query}`);
     socket.onopen = () => {
       this.sendToken();
+      this.send({ type: "push" });
       if (this.watched.length > 0) this.renewWatches();
     };
     socket.onmessage = (message: MessageEvent<string>) => this.receive(JSON.parse(message.data));
@@ -108,12 +119,13 @@ class EventStream {
       this.scheduleReconnection();
     };
     this.socket = socket;
-    this.heartbeat = window.setInterval(() => this.send({ type: "pong" }), heartbeatMs);
+    this.heartbeat.start();
     this.expectFrame();
   }
 
   private disconnect(): void {
-    clearInterval(this.heartbeat);
+    this.heartbeat.stop();
+    this.pushes.setAvailable([]);
     clearTimeout(this.timer);
     if (!this.socket) return;
     this.socket.onopen = this.socket.onmessage = this.socket.onclose = null;
@@ -124,11 +136,16 @@ class EventStream {
   private receive(frame: ServerEvent | { type: "ping" }): void {
     this.expectFrame();
     if (frame.type === "ping") {
-      this.send({ type: "pong" });
+      this.heartbeat.answerPing();
       return;
     }
     if (frame.type === "degraded" || frame.type === "recovered") this.hasOutage = frame.type === "degraded";
     if (["degraded", "recovered", "ready"].includes(frame.type)) isDegraded.set(this.hasOutage);
+    if (frame.type === "state") this.pushes.receive(frame);
+    if (frame.type === "pushing") this.pushes.setAvailable(["agent"]);
+    if (frame.type === "watching" && this.pushes.has("agent")) {
+      this.pushes.setAvailable(["agent", ...frame.conversations.map((id) => `conversation/${id}`)]);
+    }
     if (frame.type === "offline") connectionState.set("offline");
     if (frame.type === "ready") {
       if (this.failures > 0) checkSession();

@@ -6653,14 +6653,14 @@ export type SystemStatus = {
   removableInstances: string[];
 };
 
-export type TabClientFrame = { type: "pong" } | { token: string; type: "token" } | { conversations: string[]; type: "watch" } | { conversation: string; type: "typing" };
+export type TabClientFrame = { number: number; subjects: string[]; type: "refresh" } | { type: "push" } | { conversation: string; number: number; type: "read" } | { type: "pong" } | { token: string; type: "token" } | { conversations: string[]; type: "watch" } | { conversation: string; type: "typing" };
 
-export type TabServerFrame = { type: "ping" } | { type: "ready" } | { type: "reset" } | { type: "offline" } | { type: "alerts" } | { type: "teamChat" } | { type: "teamMeeting" } | { type: "phone" } | { type: "callHistory" } | { type: "voicemail" } | { type: "degraded" } | { type: "recovered" } | { event: unknown; type: "event" } | { conversations: string[]; type: "watching" } | {
+export type TabServerFrame = { number: number; subject: string; type: "state"; value?: unknown } | { type: "pushing" } | { items: unknown; type: "queues" } | { conversation: string; type: "markFailed" } | { type: "ping" } | { type: "ready" } | { type: "reset" } | { type: "offline" } | { type: "alerts" } | { type: "teamChat" } | { type: "teamMeeting" } | { type: "phone" } | { type: "callHistory" } | { type: "voicemail" } | { type: "degraded" } | { type: "recovered" } | { event: unknown; type: "event" } | { conversations: string[]; type: "watching" } | {
   agent?: string | null;
   conversation: string;
   from: "customer" | "agent";
   type: "typing";
-} | { conversation: string; from: "customer" | "agent"; type: "read" } | { conversation: string; type: "note" } | { conversation: string; type: "channel" } | { conversation: string; type: "spoken" } | { conversation: string; type: "recording" } | { conversation: string; type: "guidance" } | { conversation: string; type: "assist" } | { conversation: string; from: "customer" | "agent"; type: "cobrowse" } | { conversation: string; type: "cobrowseFrames" } | { conversation: string; type: "cobrowsePointer"; x: string; y: string };
+} | { conversation: string; from: "customer" | "agent"; marks?: unknown; type: "read" } | { conversation: string; type: "note" } | { conversation: string; type: "channel" } | { conversation: string; type: "spoken" } | { conversation: string; type: "recording" } | { conversation: string; type: "guidance" } | { conversation: string; type: "assist" } | { conversation: string; from: "customer" | "agent"; type: "cobrowse" } | { conversation: string; type: "cobrowseFrames" } | { conversation: string; type: "cobrowsePointer"; x: string; y: string };
 
 export type TableCheck = {
   complete: boolean;
@@ -7734,7 +7734,7 @@ export type WidgetAttachment = { contentType: string; file?: string | null; name
 
 export type WidgetChoice = { message: string; payload: string };
 
-export type WidgetClientFrame = { type: "pong" } | { token: string; type: "hello" } | { type: "typing" };
+export type WidgetClientFrame = { number: number; subjects: string[]; type: "refresh" } | { message: string; type: "read" } | { type: "pong" } | { push?: boolean | null; token: string; type: "hello" } | { type: "typing" };
 
 export type WidgetDeliveryMark = { message: string };
 
@@ -7763,7 +7763,7 @@ export type WidgetMessageList = { items: WidgetMessage[]; nextCursor?: string | 
 
 export type WidgetReadMark = { message: string };
 
-export type WidgetServerFrame = { type: "ping" } | { type: "ready" } | { type: "messages" } | { type: "status" } | { type: "typing" };
+export type WidgetServerFrame = { type: "ping" } | { type: "ready" } | { number: number; subject: string; type: "state"; value?: unknown } | { type: "pushing" } | { message: string; type: "read" } | { type: "markFailed" } | { items?: WidgetMessage[] | null; type: "messages" } | { type: "status" } | { type: "typing" };
 
 export type WidgetSession = { token: string };
 

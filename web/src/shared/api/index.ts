@@ -6,6 +6,7 @@ export { type CloudEvent, connectionState, events, type ServerEvent } from "./ev
 export { readAllowed, readKind, readList, useList } from "./lists";
 export { isDegraded } from "./outage";
 export { type ListPage, largestPage, readPages } from "./pages";
+export { PushedDocument } from "./pushes";
 export { basePath, type RequestOptions, randomId, request, type Versioned } from "./request";
 export { beginSession, ownDivisions, refreshSession, signOut, useSession } from "./session";
 export { bearerToken, sessionState } from "./sessionState";

@@ -1,15 +1,17 @@
+import { Heartbeat } from "../../shared/api/Heartbeat";
+import { Pushes } from "../../shared/api/pushes";
 import { backoffMs } from "./logic/backoff";
 import type { ClientFrame, ServerFrame } from "./protocol";
 
 /** The server pings every 10 s, so this much silence means that the connection is dead. */
 const silenceLimitMs = 25_000;
-/** A machine that has taken over the server's address resets the connection only when the page sends something. */
-const heartbeatMs = 3000;
 /** A connection that is back within this time shows no notice. */
 const noticeDelayMs = 1500;
 
 export interface SocketListener {
   token(): string;
+  /** Asks for frames with content. */
+  push?: true;
   /** Receives each frame other than a ping. */
   onFrame(frame: ServerFrame): void;
   /** The server closed the socket with a code that stands for an HTTP refusal. */
@@ -32,7 +34,8 @@ export class EventSocket {
   private socket?: WebSocket;
   private isReady = false;
   private isClosed = false;
-  private heartbeat?: number;
+  private readonly heartbeat = new Heartbeat(() => this.send({ type: "pong" }));
+  readonly pushes = new Pushes((frame) => this.send(frame));
   private failures = 0;
   /** The silence limit while there is a socket, and the next attempt while there is none. */
   private timer?: number;
@@ -74,9 +77,9 @@ export class EventSocket {
   private connect(): void {
     const socket = new WebSocket(this.url);
     this.socket = socket;
-    this.heartbeat = window.setInterval(() => this.send({ type: "pong" }), heartbeatMs);
+    this.heartbeat.start();
     this.schedule(() => this.drop(), silenceLimitMs);
-    socket.onopen = () => this.send({ type: "hello", token: this.listener.token() });
+    socket.onopen = () => this.send({ type: "hello", token: this.listener.token(), push: this.listener.push });
     socket.onmessage = (event) => this.receive(parseFrame(event.data));
     socket.onclose = (event) => {
       this.drop();
@@ -90,9 +93,11 @@ export class EventSocket {
     if (frame.type === "ping") {
       // The back-off is reset here and not at `ready`, so a server that accepts and closes at once is not flooded.
       if (this.isReady) this.failures = 0;
-      this.send({ type: "pong" });
+      this.heartbeat.answerPing();
       return;
     }
+    if (frame.type === "state") this.pushes.receive(frame);
+    if (frame.type === "pushing") this.pushes.setAvailable(["status"]);
     if (frame.type === "ready") {
       this.isReady = true;
       clearTimeout(this.noticeTimer);
@@ -103,7 +108,8 @@ export class EventSocket {
   }
 
   private disconnect(): void {
-    clearInterval(this.heartbeat);
+    this.heartbeat.stop();
+    this.pushes.setAvailable([]);
     const { socket } = this;
     this.socket = undefined;
     this.isReady = false;

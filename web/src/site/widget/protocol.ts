@@ -5,7 +5,7 @@ import type * as Api from "../../shared/api/generated";
 /** The schemas allow null for an optional field, but the server and the widget leave such a field out. */
 export type WithoutNull<T> = T extends object ? { [Key in keyof T]: WithoutNull<T[Key]> } : Exclude<T, null>;
 
-export type ServerFrame = Api.WidgetServerFrame | Api.CoBrowseServerFrame;
+export type ServerFrame = WithoutNull<Api.WidgetServerFrame> | Api.CoBrowseServerFrame;
 export type ClientFrame = Api.WidgetClientFrame | Api.CoBrowseClientFrame;
 export type Settings = Api.WidgetSettings & { isPlaceholder?: true };
 export type Visitor = WithoutNull<Pick<Api.VisitorDetails, "name" | "email" | "topic">>;

@@ -1,8 +1,9 @@
+import { PushedDocument } from "../../shared/api/pushes";
 import { type Api, ApiError, type Request } from "./api";
 import { EventSocket } from "./eventSocket";
 import type { Outgoing } from "./logic/outbox";
 import { newStatus } from "./logic/screen";
-import { append } from "./logic/thread";
+import { append, continues } from "./logic/thread";
 import type { Message, ServerFrame, Status, StoredFile } from "./protocol";
 import { RetryingTask } from "./retryingTask";
 import type { SavedState } from "./savedState";
@@ -28,7 +29,10 @@ export class Session {
   private typingSentAt = 0;
   private typingTimer?: number;
   private pollTimer?: number;
+  /** Whether a read mark has gone over the socket, which confirms none. */
+  private hasUnconfirmedMark = false;
   private readonly socket: EventSocket;
+  private readonly statusSource: PushedDocument<Status & { token: string }>;
   private readonly messagesTask = this.task(() => this.loadMessages());
   private readonly statusTask = this.task(() => this.loadStatus());
   private readonly readTask = this.task(() => this.sendReadMark());
@@ -46,10 +50,17 @@ export class Session {
     this.hasStatus = options.isNew;
     this.socket = new EventSocket(api.socketUrl, {
       token: () => this.token,
+      push: true,
       onFrame: (frame) => this.receive(frame),
-      onRefused: () => this.statusTask.run(),
+      onRefused: () => this.reloadStatus(),
       onChange: () => listener.onChange(),
     });
+    this.statusSource = new PushedDocument(
+      this.socket.pushes,
+      "status",
+      () => this.call("/status"),
+      () => this.statusTask.run(),
+    );
     if (!options.isNew) this.refresh();
   }
 
@@ -68,7 +79,7 @@ export class Session {
   refresh(): void {
     this.socket.retryNow();
     this.messagesTask.run();
-    this.statusTask.run();
+    this.reloadStatus();
   }
 
   networkLost(): void {
@@ -80,11 +91,12 @@ export class Session {
     const json = { clientId, text, choice, sensitive, files: files.map((file) => file.id) };
     try {
       const { id } = await this.call<{ id: string }>("/messages", { method: "POST", json });
-      if (!this.messages.some((message) => message.id === id)) this.messagesTask.run();
-      if (this.status.state === "new" || this.status.state === "ended") this.statusTask.run();
+      const isPushed = this.statusSource.isFollowed && id.startsWith(`${this.status.conversation}:`);
+      if (!isPushed && !this.messages.some((message) => message.id === id)) this.messagesTask.run();
+      if (this.status.state === "new" || this.status.state === "ended") this.reloadStatus();
       return id;
     } catch (error) {
-      if (error instanceof ApiError && error.status === 409) this.statusTask.run();
+      if (error instanceof ApiError && error.status === 409) this.reloadStatus();
       throw error;
     }
   }
@@ -99,12 +111,18 @@ export class Session {
 
   async end(): Promise<void> {
     await this.call("/end", { method: "POST" });
-    this.statusTask.run();
+    this.reloadStatus();
   }
 
   markRead(): void {
-    this.saved.readId = this.messages[this.messages.length - 1]?.id;
-    this.readTask.run();
+    const message = this.messages[this.messages.length - 1]?.id;
+    this.saved.readId = message;
+    if (message && this.statusSource.isFollowed) {
+      this.hasUnconfirmedMark = true;
+      this.socket.send({ type: "read", message });
+    } else {
+      this.readTask.run();
+    }
   }
 
   signalTyping(): void {
@@ -139,14 +157,36 @@ export class Session {
     }
   }
 
-  private receive({ type }: ServerFrame): void {
+  private receive(frame: ServerFrame): void {
+    const { type } = frame;
     if (type === "ready") {
       this.refresh();
       this.listener.onConnected();
     }
-    if (type === "messages") this.messagesTask.run();
-    if (type === "status") this.statusTask.run();
+    if (type === "markFailed" || (type === "ready" && this.hasUnconfirmedMark)) this.readTask.run();
+    if (type === "messages") this.receiveMessages(frame.items ?? []);
+    if (type === "read") this.receiveAgentMark(frame.message);
+    if (type === "status" && !this.statusSource.isFollowed) this.reloadStatus();
     if (type === "typing") this.showTyping(true);
+  }
+
+  private receiveMessages(items: Message[]): void {
+    if (!this.isStale && continues(this.messages, items)) this.addMessages(items);
+    else this.messagesTask.run();
+  }
+
+  private receiveAgentMark(message: string): void {
+    const [conversation, number] = message.split(":");
+    // Changed in place, because a new status makes the widget look for a co-browse request.
+    if (conversation === this.status.conversation)
+      this.status.agentRead = Math.max(this.status.agentRead, Number(number));
+    else this.reloadStatus();
+    this.listener.onChange();
+  }
+
+  private reloadStatus(): void {
+    this.statusSource.invalidate();
+    this.statusTask.run();
   }
 
   private showTyping(isTyping: boolean): void {
@@ -161,31 +201,41 @@ export class Session {
     const last = isStale ? undefined : this.messages[this.messages.length - 1];
     const query = last ? `?after=${encodeURIComponent(last.id)}` : "";
     const { items } = await this.call<{ items: Message[] }>(`/messages${query}`);
-    this.messages = append(isStale ? [] : this.messages, items);
-    for (const { id, sensitive } of items) if (sensitive) this.saved.sensitiveId = id;
-    if (isStale) this.isStale = false;
+    if (isStale) {
+      this.messages = [];
+      this.isStale = false;
+    }
+    this.addMessages(items);
+  }
+
+  private addMessages(items: Message[]): void {
+    this.messages = append(this.messages, items);
+    // A late page must not replace the mark of a newer question.
+    const newest = this.messages[this.messages.length - 1]?.id;
+    if (items.some(({ id, sensitive }) => sensitive && id === newest)) this.saved.sensitiveId = newest;
     this.hasMessages = true;
-    if (items.some((message) => message.from !== "customer")) this.deliveryTask.run();
     if (items.some((message) => message.from === "agent")) this.isAgentTyping = false;
     this.listener.onChange();
+    // This follows the rendering, whose read mark makes a delivery mark needless.
+    if (items.some((message) => message.from !== "customer")) queueMicrotask(() => this.deliveryTask.run());
   }
 
   private async loadStatus(): Promise<void> {
-    const { token, ...status } = await this.call<Status & { token: string }>("/status");
+    const { token, ...status } = await this.statusSource.read();
     if (!this.token) return;
     this.saved.renewal = { key: this.key, token };
     const hasJustEnded = status.state === "ended" && this.status.state !== "ended";
-    if (status.degraded && status.conversation === this.status.conversation) {
-      status.agentRead = this.status.agentRead;
-      status.customerRead = this.status.customerRead;
+    if (status.conversation === this.status.conversation) {
+      status.agentRead = Math.max(status.agentRead, this.status.agentRead);
+      status.customerRead = Math.max(status.customerRead, this.status.customerRead);
     }
     const hasRecovered = this.status.degraded && !status.degraded;
     this.status = status;
     if (hasRecovered) this.catchUp();
     this.hasStatus = true;
     clearTimeout(this.pollTimer);
-    if (status.state === "waiting" || status.degraded) {
-      this.pollTimer = window.setTimeout(() => this.statusTask.run(), waitingPollMs);
+    if ((status.state === "waiting" && !this.statusSource.isFollowed) || status.degraded) {
+      this.pollTimer = window.setTimeout(() => this.reloadStatus(), waitingPollMs);
     }
     if (hasJustEnded && this.options.isLiveChat) {
       this.socket.close();
@@ -202,10 +252,11 @@ export class Session {
 
   private async sendDeliveryMark(): Promise<void> {
     const message = this.messages[this.messages.length - 1]?.id;
-    await this.call("/delivery-mark", { method: "PUT", json: { message } });
+    if (message !== this.saved.readId) await this.call("/delivery-mark", { method: "PUT", json: { message } });
   }
 
   private async sendReadMark(): Promise<void> {
+    this.hasUnconfirmedMark = false;
     await this.call("/read-mark", { method: "PUT", json: { message: this.saved.readId } });
   }
 }

@@ -1,5 +1,6 @@
 import Database
 import Foundation
+import JSONDocuments
 import Synchronization
 import TandemSDK
 
@@ -74,6 +75,9 @@ package final class Hub: Sendable {
     /// The topic of a conversation's events and signals.
     package static func topic(conversation id: String) -> String { "conversation/\(id)" }
 
+    /// The topic of the conversations' events that name an agent.
+    package static func topic(agent id: String) -> String { "agent/\(id)" }
+
     var isFollowingCluster: Bool { isFollowing.load(ordering: .relaxed) }
 
     /// - Parameter receive: called on the publisher's task, so it must not block.
@@ -144,7 +148,11 @@ package final class Hub: Sendable {
             do {
                 try await client.follow(["conversation:*"], renewEvery: ClusterGateway.streamRenewal) { update in
                     switch update {
-                    case .event(let event): deliver(.event(event), to: event.subject)
+                    case .event(let event):
+                        deliver(.event(event), to: event.subject)
+                        if let agent = event.document.string(at: "data", "agent") {
+                            deliver(.event(event), to: Self.topic(agent: agent))
+                        }
                     case .reset: resetAll()
                     case .unavailable: isFollowing.store(false, ordering: .relaxed)
                     case .opened:

@@ -19,7 +19,8 @@ package enum ConversationSignal: String, Choice {
         let from = Schema.Field.required("from", .choice(["customer", "agent"]))
         return switch self {
         case .typing: [from, .optional("agent", .identifier)]
-        case .read, .cobrowse: [from]
+        case .read: [from, .optional("marks", .anything, "The read marks, after `push`.")]
+        case .cobrowse: [from]
         case .cobrowsePointer: [.required("x", .text(1...8)), .required("y", .text(1...8))]
         case .note, .channel, .spoken, .recording, .guidance, .assist, .cobrowseFrames: []
         }
@@ -35,13 +36,19 @@ package enum TabFrame {
         let conversation = Schema.Field.required("conversation", .identifier)
         let conversations = Schema.Field.required("conversations", .list(.identifier, 0...watchLimit, unique: nil))
         let signals = ConversationSignal.allCases.map { Schema.frame($0.rawValue, [conversation] + $0.details) }
+        let message = Schema.Field.optional("message", .anything, "The new message, after `push`.")
         let others: [Schema] = [
-            .frame("event", [.required("event", .anything, "A CloudEvent.")]), .frame("watching", [conversations]),
+            .frame("event", [.required("event", .anything, "A CloudEvent."), message]),
+            .frame("watching", [conversations]), .frame("pushing"), StatePush.serverFrame,
+            .frame("queues", [.required("items", .anything, "The agent's queues.")]),
+            .frame("markFailed", [conversation]),
         ]
         return SocketFrames(
             "Tab", fromServer: TabHint.allCases.map { .frame($0.rawValue) } + others + signals,
             fromClient: [
                 .frame("token", [.socketToken]), .frame("watch", [conversations]), .frame("typing", [conversation]),
+                .frame("push"), StatePush.clientFrame,
+                .frame("read", [conversation, .required("number", .integer(1...Int64(Int32.max)))]),
             ])
     }
 }

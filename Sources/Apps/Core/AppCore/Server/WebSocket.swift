@@ -43,7 +43,7 @@ package struct WebSocket: Sendable {
     /// The most bytes that wait for a slow client before the connection is closed.
     private static let unsentLimit = 1 << 20
 
-    /// The client's messages, including its pongs, until the connection closes.
+    /// The client's messages, including one pong for each ping, until the connection closes.
     package let messages: AsyncStream<JSONValue>
     private let channel: any Channel
 
@@ -96,11 +96,13 @@ private final class WebSocketHandler: ChannelInboundHandler {
     private static let silenceLimit = TimeAmount.seconds(30)
     /// Messages from the client between two pings; more close the connection.
     private static let rateLimit = 200
+    private static let pong = ByteBuffer(string: #"{"type":"pong"}"#)
 
     private let socket: WebSocket
     private let messages: AsyncStream<JSONValue>.Continuation
     private var lastHeard = NIODeadline.now()
     private var framesSincePing = 0
+    private var awaitsPong = true
     private var timer: Scheduled<Void>?
 
     init(socket: WebSocket, messages: AsyncStream<JSONValue>.Continuation) {
@@ -123,7 +125,13 @@ private final class WebSocketHandler: ChannelInboundHandler {
         case .text:
             // Only a message shows that the page is running: the browser answers protocol pings for a frozen one too.
             lastHeard = .now()
-            guard let message = try? JSONParser.parse(Array(buffer: frame.unmaskedData)), message["type"]?.text != nil
+            let text = frame.unmaskedData
+            if text == Self.pong {
+                // Further pongs only probe the connection, so they are not parsed and wake no task.
+                guard awaitsPong else { return }
+                awaitsPong = false
+            }
+            guard let message = try? JSONParser.parse(Array(buffer: text)), message["type"]?.text != nil
             else {
                 return socket.close(code: 1_007, reason: "a message must be a JSON object with a type")
             }
@@ -148,6 +156,7 @@ private final class WebSocketHandler: ChannelInboundHandler {
                 return socket.close(code: 4_408, reason: "no answer to pings")
             }
             framesSincePing = 0
+            awaitsPong = true
             socket.send(["type": "ping"])
             schedulePing(on: loop)
         }

@@ -3,8 +3,9 @@ import { api, events, type Loaded, useLoad } from "../../../shared/api";
 import type { InboxAlertList } from "../../../shared/api/generated";
 
 const pageSize = 99;
-/** The server's hints can be lost. */
-const refreshMs = 60_000;
+/** An instance that crashes can lose a hint. */
+const refreshMs = 600_000;
+const retryMs = 60_000;
 
 /** Loads a page of the user's alerts, and again whenever they change. */
 export function useAlerts(state: "open" | "all", cursor?: string): Loaded<InboxAlertList> {
@@ -13,10 +14,14 @@ export function useAlerts(state: "open" | "all", cursor?: string): Loaded<InboxA
     [state, cursor],
   );
   const { reload } = result;
-  useEffect(() => events.subscribe(({ type }) => ["alerts", "ready", "reset"].includes(type) && reload()), [reload]);
+  useEffect(
+    () => events.subscribe(({ type }) => ["alerts", "ready", "reset", "recovered"].includes(type) && reload()),
+    [reload],
+  );
+  const pauseMs = result.error === undefined ? refreshMs : retryMs;
   useEffect(() => {
-    const timer = setInterval(reload, refreshMs);
+    const timer = setInterval(reload, pauseMs);
     return () => clearInterval(timer);
-  }, [reload]);
+  }, [reload, pauseMs]);
   return result;
 }

@@ -31,6 +31,12 @@ export function append(thread: Message[], page: Message[]): Message[] {
   return [...thread, ...page.filter((message) => !known.has(message.id))];
 }
 
+/** Returns whether a pushed page can be appended without a gap. */
+export function continues(thread: Message[], [first]: Message[]): boolean {
+  const last = thread[thread.length - 1];
+  return !!last && first?.conversation === last.conversation && first.number <= last.number + 1;
+}
+
 /** Returns the messages to the visitor after both read marks: the server's, and this browser's (`readId`). */
 export function unread(thread: Message[], status: Status, readId: string | undefined): Message[] {
   const current = thread.findIndex((message) => message.conversation === status.conversation);

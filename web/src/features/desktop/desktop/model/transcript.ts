@@ -49,6 +49,30 @@ export function withDeliveries(transcript: Transcript, current: readonly Message
   return { ...transcript, messages: transcript.messages.map((message) => byNumber.get(message.number) ?? message) };
 }
 
+const progress = ["pending", "sent", "delivered", "read"] as const;
+
+/**
+ * Moves a range of messages forward to a delivery state. Returns undefined if they must be read instead: one is
+ * missing, or a failure is involved, whose reason and precedence only the cluster knows.
+ */
+export function withProgress(
+  transcript: Transcript,
+  first: number,
+  last: number,
+  reported: unknown,
+): Transcript | undefined {
+  const rank = (value: unknown) => (progress as readonly unknown[]).indexOf(value);
+  const state = progress[rank(reported)];
+  const named = transcript.messages.filter(({ number, delivery }) => delivery && number >= first && number <= last);
+  const hasFailure = named.some(({ delivery }) => rank(delivery?.state) < 0);
+  if (!state || hasFailure || last > transcript.completeThrough) return undefined;
+  const behind = named.filter(({ delivery }) => rank(delivery?.state) < rank(state));
+  return withDeliveries(
+    transcript,
+    behind.map((message) => ({ ...message, delivery: { state } })),
+  );
+}
+
 function olderCursor(page: MessagePage): string | undefined {
   return page.items.at(-1)?.number === 1 ? undefined : (page.nextCursor ?? undefined);
 }

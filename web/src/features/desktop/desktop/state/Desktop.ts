@@ -1,5 +1,5 @@
 import { api, type CloudEvent, connectionState, events, hasStatus, type ServerEvent } from "../../../../shared/api";
-import type { Offer } from "../../../../shared/api/generated";
+import type { Message, Offer } from "../../../../shared/api/generated";
 import { SavedValues, Store } from "../../../../shared/state";
 import { SummaryEdits } from "../assist/SummaryEdits";
 import type { ConversationData } from "../model/conversationData";
@@ -13,10 +13,10 @@ import { Openings } from "./Openings";
 import { Outbox } from "./Outbox";
 import { UnsentInput } from "./UnsentInput";
 
-/** Queue counts have no events, and a failed load needs another attempt. */
+/** A failed load needs another attempt, and release 5f47f1c pushes no state. */
 const pollMs = 10_000;
-/** A conversation's event can arrive before the agent's own shard has applied the change. */
-const settleMs = 500;
+/** A new conversation is loaded once it is watched, or after this time. */
+const watchLimitMs = 1000;
 const maxFinished = 20;
 const itemChanges = ["changed", "cancelled", "completed"] as const;
 
@@ -59,7 +59,6 @@ export class Desktop {
   private closedSegments: string[] = [];
   /** Whether this tab is starting a conversation, whose slot can arrive before its id. */
   private isStarting = false;
-  private settleTimer: number | undefined;
 
   constructor(readonly me: string) {
     this.agent = new LiveAgent(me);
@@ -88,7 +87,6 @@ export class Desktop {
     return () => {
       for (const unsubscribe of subscriptions) unsubscribe();
       clearInterval(poll);
-      clearTimeout(this.settleTimer);
       this.agent.stop();
       this.outbox.stop();
       events.watch([]);
@@ -176,8 +174,7 @@ export class Desktop {
   }
 
   async reloadAfterChange(id: string): Promise<void> {
-    clearTimeout(this.settleTimer);
-    this.settleTimer = window.setTimeout(this.agent.reload, settleMs);
+    this.agent.settle();
     this.agent.reload();
     await this.live.get(id)?.reloadConversation();
   }
@@ -195,7 +192,11 @@ export class Desktop {
 
   private receive(frame: ServerEvent): void {
     if (frame.type === "ready" || frame.type === "reset" || frame.type === "recovered") this.reloadAll();
-    else if (frame.type === "event") this.receiveEvent(frame.event);
+    else if (frame.type === "event") this.receiveEvent(frame.event, frame.message);
+    else if (frame.type === "pushing") this.agent.reload();
+    else if (frame.type === "queues") this.agent.showQueues(frame.items);
+    else if (frame.type === "markFailed") this.live.get(frame.conversation)?.saveReadMark();
+    else if (frame.type === "read" && frame.marks) this.live.get(frame.conversation)?.showMarks(frame.marks);
     else if (frame.type === "note") this.receiveNote(frame.conversation);
     else if (frame.type === "guidance") this.live.get(frame.conversation)?.reloadGuidance();
     else if (frame.type === "assist") this.live.get(frame.conversation)?.reloadSummaries();
@@ -205,29 +206,31 @@ export class Desktop {
     else if (frame.type === "typing" && frame.from === "customer") {
       this.live.get(frame.conversation)?.setCustomerTyping(true);
     } else if (frame.type === "watching") {
-      // Anything that happened between the first load and the start of the watch had no event.
-      for (const id of frame.conversations) if (!this.watched.includes(id)) this.live.get(id)?.reloadAll();
+      // Anything that happened before the start of the watch had no event.
+      for (const [id, live] of this.live) {
+        if (!live.hasStarted || (frame.conversations.includes(id) && !this.watched.includes(id))) live.reloadAll();
+      }
       this.watched = frame.conversations;
     }
   }
 
-  private receiveEvent({ type, subject = "", data = {} }: CloudEvent): void {
+  private receiveEvent({ type, subject = "", data = {} }: CloudEvent, message?: Message): void {
     const [entity, id = ""] = subject.split("/");
     if (entity !== "conversation") {
       if (type === "com.tandem.offer.ended.v1") this.endOffer(String(data.offerId), data.outcome);
       // An offer grants access to a conversation that the agent may have opened, and been refused, before.
       const named = String(data.conversation);
       if (this.live.has(named) && !this.watched.includes(named)) events.renewWatches();
-      this.agent.reload();
-      this.agent.reloadQueues();
+      this.agent.reloadUnlessPushed();
     } else if (type === "com.tandem.conversation.messagePosted.v1") {
-      this.receiveMessage(id, Number(data.number), data.from === "customer");
+      this.receiveMessage(id, Number(data.number), data.from === "customer", message);
     } else if (type === "com.tandem.conversation.deliveryChanged.v1") {
-      this.live.get(id)?.reloadDeliveries(Number(data.firstNumber));
+      this.live.get(id)?.showDeliveries(Number(data.firstNumber), Number(data.number), data.state);
       this.live.get(id)?.reloadChannel();
     } else {
       this.signalItemChange(id, type, data);
-      this.reloadAfterChange(id);
+      this.agent.settle();
+      this.live.get(id)?.reloadUnlessPushed();
     }
   }
 
@@ -253,10 +256,10 @@ export class Desktop {
     if (wasShown && outcome === "withdrawn") this.onSignal({ type: "offerWithdrawn" });
   }
 
-  private async receiveMessage(id: string, number: number, isFromCustomer: boolean): Promise<void> {
+  private async receiveMessage(id: string, number: number, isFromCustomer: boolean, pushed?: Message): Promise<void> {
     const live = this.live.get(id);
     if (!live || number <= (live.data.transcript?.completeThrough ?? 0)) return;
-    await live.reloadMessages();
+    await (pushed ? live.addMessage(pushed) : live.reloadMessages());
     if (!isFromCustomer) return;
     live.setCustomerTyping(false);
     this.signalMessage(id, lastWritten(live.data, this.me)?.text ?? "");
@@ -277,15 +280,14 @@ export class Desktop {
   private reloadAll(): void {
     this.watched = [];
     this.agent.reload();
-    this.agent.reloadQueues();
+    this.agent.reloadUnlessPushed();
     for (const live of this.live.values()) live.reloadAll();
     this.summaryEdits.save();
   }
 
   private poll(): void {
     if (connectionState.get() !== "live") return;
-    this.agent.reload();
-    if (!document.hidden) this.agent.reloadQueues();
+    this.agent.reloadUnlessPushed();
     for (const live of this.live.values()) live.reloadFailedParts();
     this.summaryEdits.save();
   }
@@ -333,7 +335,8 @@ export class Desktop {
       if (this.live.has(id)) continue;
       const live = new LiveConversation(id, () => this.publish());
       this.live.set(id, live);
-      live.reloadAll();
+      if (connectionState.get() !== "live") live.reloadAll();
+      else setTimeout(() => live.hasStarted || this.live.get(id) !== live || live.reloadAll(), watchLimitMs);
     }
     this.watched = this.watched.filter((id) => needed.has(id));
     events.watch([...needed]);

@@ -1,4 +1,4 @@
-import { api, serverNow } from "../../../../shared/api";
+import { api, events, PushedDocument, serverNow } from "../../../../shared/api";
 import type { Agent, AgentQueue, Offer } from "../../../../shared/api/generated";
 import { reloader, Store } from "../../../../shared/state";
 import type { Presence } from "../model/presence";
@@ -13,6 +13,8 @@ export interface AgentData {
 /** The cluster publishes no event when a timed wrap-up ends, so the agent is reloaded this long after a deadline. */
 const afterDeadlineMs = 300;
 const overduePauseMs = 1000;
+/** A conversation's event can arrive before the agent's own shard has applied the change. */
+const settleMs = 500;
 
 /** Loads the signed-in agent with its offers and queues, and changes its presence. */
 export class LiveAgent {
@@ -22,6 +24,13 @@ export class LiveAgent {
   private endedOffers: string[] = [];
   private deadlineTimer: number | undefined;
   private isRunning = false;
+  private settleTimer: number | undefined;
+  private readonly source = new PushedDocument(
+    events.pushes,
+    "agent",
+    () => this.request(),
+    () => void this.load(),
+  );
 
   constructor(id: string) {
     this.path = { id };
@@ -34,14 +43,43 @@ export class LiveAgent {
   stop(): void {
     this.isRunning = false;
     clearTimeout(this.deadlineTimer);
+    clearTimeout(this.settleTimer);
   }
 
-  readonly reload = reloader(
+  readonly reload = (): Promise<void> => {
+    this.source.invalidate();
+    return this.load();
+  };
+
+  /** Reloads whatever the server does not push. */
+  reloadUnlessPushed(): void {
+    if (!this.source.isFollowed) this.reload();
+    const isPushed = events.pushes.has("agent");
+    if (!this.data.get().queues || !(isPushed || document.hidden)) this.reloadQueues();
+  }
+
+  /** Follows a change of one of the agent's conversations. */
+  settle(): void {
+    if (this.source.isFollowed) return;
+    clearTimeout(this.settleTimer);
+    this.settleTimer = window.setTimeout(this.reload, settleMs);
+    this.reload();
+  }
+
+  showQueues(queues: readonly AgentQueue[]): void {
+    this.update({ queues });
+  }
+
+  private async request(): Promise<{ agent: Agent; offers: Offer[] }> {
+    const agent = await api.get("/agents/{id}", { path: this.path });
+    const isRinging = agent.inHand.some(({ state }) => state === "alerting");
+    return { agent, offers: isRinging ? (await api.get("/agents/{id}/offers", { path: this.path })).items : [] };
+  }
+
+  private readonly load: () => Promise<void> = reloader(
     async () => {
       if (!this.isRunning) return;
-      const agent = await api.get("/agents/{id}", { path: this.path });
-      const isRinging = agent.inHand.some(({ state }) => state === "alerting");
-      const listed = isRinging ? (await api.get("/agents/{id}/offers", { path: this.path })).items : [];
+      const { agent, offers: listed } = await this.source.read();
       this.endedOffers = this.endedOffers.filter((id) => listed.some(({ offerId }) => offerId === id));
       const offers = listed.filter(({ offerId }) => !this.endedOffers.includes(offerId));
       this.update({ agent, offers, error: undefined });
@@ -51,8 +89,11 @@ export class LiveAgent {
   );
 
   /** After a failure the last counts stay until the next poll. */
-  readonly reloadQueues = reloader(
-    async () => this.update({ queues: (await api.get("/agents/{id}/queues", { path: this.path })).items }),
+  private readonly reloadQueues = reloader(
+    async () => {
+      const { items } = await api.get("/agents/{id}/queues", { path: this.path });
+      if (!events.pushes.has("agent") || !this.data.get().queues) this.update({ queues: items });
+    },
     () => undefined,
   );
 

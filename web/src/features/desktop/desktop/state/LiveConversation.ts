@@ -1,18 +1,25 @@
-import { api, hasStatus } from "../../../../shared/api";
-import type { Conversation, Message, Note } from "../../../../shared/api/generated";
+import { api, events, hasStatus, PushedDocument } from "../../../../shared/api";
+import type { Conversation, Message, Note, ReadMarks } from "../../../../shared/api/generated";
 import { accountChannel } from "../../../../shared/channels";
 import { isSpoken, readSpoken, ScriptSession } from "../../../../shared/conversation";
 import { reloader } from "../../../../shared/state";
 import { readWorktype } from "../../../../shared/workitem";
 import { LiveAssist } from "../assist/LiveAssist";
 import { type ConversationData, isWritten } from "../model/conversationData";
-import { type MessagePage, withDeliveries, withMessages, withNewest, withOlder } from "../model/transcript";
+import {
+  type MessagePage,
+  withDeliveries,
+  withMessages,
+  withNewest,
+  withOlder,
+  withProgress,
+} from "../model/transcript";
 
 const pageSize = 50;
 const typingMs = 5000;
 const noGuidance = { details: [], matches: [], openOnAccept: false };
 
-/** Loads the parts of one conversation and keeps them current. Events are only hints about which part to reload. */
+/** Loads the parts of one conversation and keeps them current. A part that is not pushed is reloaded after a hint. */
 export class LiveConversation {
   data: ConversationData;
   readonly script = new ScriptSession((body) =>
@@ -20,6 +27,10 @@ export class LiveConversation {
   );
   readonly assist: LiveAssist;
   private readonly path: { id: string };
+  /** Whether the first load has begun. */
+  hasStarted = false;
+  private readonly source: PushedDocument<Conversation>;
+  private isReadingDeliveries = false;
   private namesLoadedFor = "";
   private guidanceLoadedFor = "";
   private typingTimer: number | undefined;
@@ -36,9 +47,12 @@ export class LiveConversation {
     this.data = { id, names: {} };
     this.path = { id };
     this.assist = new LiveAssist(id);
+    const request = () => api.get("/conversations/{id}", { path: this.path });
+    this.source = new PushedDocument(events.pushes, `conversation/${id}`, request, this.loadConversation);
   }
 
   async reloadAll(): Promise<void> {
+    this.hasStarted = true;
     this.guidanceLoadedFor = "";
     await Promise.all([
       this.reloadConversation(),
@@ -67,15 +81,27 @@ export class LiveConversation {
     this.assist.reloadFailedParts();
   }
 
-  readonly reloadConversation = reloader(
+  reloadConversation(): Promise<void> {
+    this.source.invalidate();
+    return this.loadConversation();
+  }
+
+  reloadUnlessPushed(): void {
+    if (!this.source.isFollowed) this.reloadConversation();
+  }
+
+  private get isErased(): boolean {
+    return this.data.conversation?.identification === "forgotten";
+  }
+
+  private readonly loadConversation = reloader(
     async () => {
-      const conversation = await api.get("/conversations/{id}", { path: this.path });
+      const conversation = await this.source.read();
       const [names, task] = await Promise.all([this.loadNames(conversation), this.loadItem(conversation)]);
       const hasNewCustomer =
         conversation.customerId !== this.data.conversation?.customerId ||
         conversation.customerUnverified !== this.data.conversation?.customerUnverified;
-      const isNewlyErased =
-        conversation.identification === "forgotten" && this.data.conversation?.identification !== "forgotten";
+      const isNewlyErased = conversation.identification === "forgotten" && !this.isErased;
       if (isNewlyErased && this.data.conversation) this.dropContent();
       this.update({ conversation, names, ...task, conversationError: undefined });
       if (!this.data.channel) this.reloadChannel();
@@ -159,15 +185,25 @@ export class LiveConversation {
       const { conversation, transcript } = this.data;
       if (transcript && conversation && !isWritten(conversation.mediaType) && !isSpoken(conversation.mediaType)) return;
       if (!transcript) this.staleFrom = Infinity;
+      const wasErased = this.isErased;
       const query = { after: transcript?.completeThrough, limit: pageSize };
       const page = await api.get("/conversations/{id}/messages", { path: this.path, query });
+      // `dropContent` has requested another load.
+      if (conversation && this.isErased && !wasErased) return;
       this.update({ transcript: withNewest(this.data.transcript, page), transcriptError: undefined });
       await this.loadDeliveries();
     },
     (transcriptError) => this.update({ transcriptError }),
   );
 
-  reloadDeliveries(firstNumber: number): Promise<void> {
+  showDeliveries(first: number, last: number, state: unknown): void {
+    const loaded = this.isReadingDeliveries ? undefined : this.data.transcript;
+    const transcript = loaded && withProgress(loaded, first, last, state);
+    if (transcript) this.update({ transcript });
+    else this.reloadDeliveries(first);
+  }
+
+  private reloadDeliveries(firstNumber: number): Promise<void> {
     this.staleFrom = Math.min(this.staleFrom, firstNumber);
     return this.reloadMessages();
   }
@@ -187,7 +223,7 @@ export class LiveConversation {
     async () => {
       const marks = await api.get("/conversations/{id}/read-marks", { path: this.path });
       this.haveMarksFailed = false;
-      this.update({ marks: { ...marks, agent: Math.max(marks.agent, this.data.marks?.agent ?? 0) } });
+      this.showMarks(marks);
       if (marks.agent < (this.data.marks?.agent ?? 0)) this.saveReadMark();
     },
     () => {
@@ -195,7 +231,14 @@ export class LiveConversation {
     },
   );
 
-  private readonly saveReadMark = reloader(
+  showMarks({ agent, customer }: ReadMarks): void {
+    const { marks } = this.data;
+    this.update({
+      marks: { agent: Math.max(agent, marks?.agent ?? 0), customer: Math.max(customer, marks?.customer ?? 0) },
+    });
+  }
+
+  readonly saveReadMark = reloader(
     async () => {
       const body = { number: this.data.marks?.agent ?? 0 };
       await api.put("/conversations/{id}/read-marks", { path: this.path, body });
@@ -212,9 +255,11 @@ export class LiveConversation {
     if (this.data.transcript) this.update({ transcript: withOlder(this.data.transcript, cursor, page) });
   }
 
-  addMessage(message: Message): void {
-    if (this.data.transcript) this.update({ transcript: withMessages(this.data.transcript, [message]) });
-    if (this.data.transcript?.completeThrough !== message.number) this.reloadMessages();
+  /** Adds a sent or pushed message. It reads after a gap, and after an erasure, which the message may predate. */
+  async addMessage(message: Message): Promise<void> {
+    const { transcript } = this.data;
+    if (transcript && !this.isErased) this.update({ transcript: withMessages(transcript, [message]) });
+    if ((this.data.transcript?.completeThrough ?? 0) < message.number) await this.reloadMessages();
   }
 
   addNote(note: Note): void {
@@ -230,7 +275,7 @@ export class LiveConversation {
     const newest = transcript?.messages.filter(({ from }) => from === "customer").at(-1)?.number ?? 0;
     if (!tellCustomer || newest <= (marks?.agent ?? 0)) return;
     this.update({ marks: { customer: marks?.customer ?? 0, agent: newest } });
-    this.saveReadMark();
+    if (!events.markRead(this.data.id, newest)) this.saveReadMark();
   }
 
   setCustomerTyping(isCustomerTyping: boolean): void {
@@ -245,6 +290,7 @@ export class LiveConversation {
     );
     this.staleFrom = Infinity;
     if (!oldest) return;
+    this.isReadingDeliveries = true;
     try {
       let cursor: string | undefined;
       do {
@@ -256,6 +302,8 @@ export class LiveConversation {
     } catch (error) {
       this.staleFrom = Math.min(this.staleFrom, oldest.number);
       throw error;
+    } finally {
+      this.isReadingDeliveries = false;
     }
   }
 

@@ -3,7 +3,7 @@ import test from "node:test";
 import { forSeeds } from "../../../../shared/testing/seeded";
 import { composerKinds, emptyDraft } from "../model/composing";
 import { isEchoed, readyToSend } from "../model/outgoing";
-import { withMessages, withNewest, withOlder } from "../model/transcript";
+import { withMessages, withNewest, withOlder, withProgress } from "../model/transcript";
 
 const range = (first, last) => Array.from({ length: Math.max(0, last - first + 1) }, (_, index) => first + index);
 const message = (number, fields) => ({ number, text: "ok", attachments: [], ...fields });
@@ -80,4 +80,14 @@ test("half a sentence for a colleague stays in the consult tab when the consult 
   const work = { state: "active", segment: {}, data: { conversation: { mediaType: "chat" } } };
   assert.equal(composerKinds(work, { ...emptyDraft, kind: "consult", consult: "This customer is" }).kind, "consult");
   assert.equal(composerKinds(work, { ...emptyDraft, kind: "consult" }).kind, "note");
+});
+
+test("a delivery event only moves messages forward, and leaves failures and gaps to a read", () => {
+  const states = ["read", undefined, "pending", "pending", "failed"];
+  const messages = states.map((state, index) => message(index + 1, state && { delivery: { state } }));
+  const after = (...event) => withProgress({ messages, completeThrough: 5 }, ...event)?.messages.map(({ delivery }) => delivery?.state);
+  assert.deepEqual(after(1, 3, "delivered"), ["read", undefined, "delivered", "pending", "failed"]);
+  assert.equal(after(3, 3, "failed"), undefined);
+  assert.equal(after(4, 5, "read"), undefined);
+  assert.equal(after(6, 6, "read"), undefined);
 });

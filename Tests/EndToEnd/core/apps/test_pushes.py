@@ -1,0 +1,97 @@
+"""The content that the sockets of the desktop and the widget send on request."""
+
+from support.waiting import until
+
+
+def pushing_tab(centre, user, *conversations):
+    tab = centre.connect(user)
+    tab.send("push")
+    tab.watch(*conversations)
+    return tab
+
+
+def refresh(socket, subject, number=1):
+    socket.send("refresh", subjects=[subject], number=number)
+    return socket.expect("state", subject=subject, number=number).get("value")
+
+
+def posted(tab, number):
+    def find():
+        return [frame for frame in tab.frames if frame.get("event", {}).get("data", {}).get("number") == number]
+
+    return until(find, f"the event of message {number}")[0]
+
+
+def test_pushed_state_follows_changes_and_equals_the_routes(centre):
+    chat = centre.chat()
+    api, agent = chat.agent.api, f"/agents/{chat.agent.id}"
+    tab = pushing_tab(centre, chat.agent, chat.id)
+    assert refresh(tab, f"conversation/{chat.id}")["state"] == "connected"
+    refresh(tab, "agent", 2)
+
+    api.post(f"{chat.path}/hold")
+
+    tab.expect("state", value=api.get(chat.path))
+    until(lambda: api.get(agent)["inHand"][0]["state"] == "held", "the hold to reach the agent")
+    tab.expect("state", value={"agent": api.get(agent), "offers": []})
+    tab.expect("queues", items=api.get(f"{agent}/queues")["items"])
+
+
+def test_a_client_that_does_not_ask_gets_no_content(centre):
+    chat = centre.chat()
+    tab, widget = chat.agent_socket, chat.visitor.connect()
+    tab.watch(chat.id)
+    chat.reply("Hi")
+    chat.agent.api.put(f"{chat.path}/read-marks", {"number": 1})
+
+    assert set(posted(tab, 2)) == {"type", "event"}
+    assert tab.expect("read") == {"type": "read", "conversation": chat.id, "from": "agent"}
+    assert widget.expect("messages") == {"type": "messages"}
+    widget.expect("status")
+
+
+def test_a_large_message_is_announced_without_its_text(centre):
+    chat = centre.chat()
+    tab, widget = pushing_tab(centre, chat.agent, chat.id), chat.visitor.connect(push=True)
+    chat.reply("€" * 6_000)
+
+    assert "message" not in posted(tab, 2)
+    until(lambda: {"type": "messages"} in widget.frames, "the hint")
+
+
+def test_an_agent_who_has_declined_gets_no_more_content_and_cannot_mark(centre):
+    queue = centre.queue()
+    agent = centre.agent("Ann Lee", queue)
+    tab = pushing_tab(centre, agent)
+    agent.go_on_queue()
+    visitor = centre.visitor(centre.deployment(queue))
+    conversation = visitor.say("Hello")
+    [offer] = until(lambda: centre.offers(agent), "the offer")
+    until(lambda: tab.watch(conversation), "the watch")
+    centre.admin.put(f"/queues/{queue}/members", {"items": []})
+    agent.api.request("POST", f"/offers/{offer['offerId']}/decline")
+    until(lambda: agent.api.request("GET", f"/conversations/{conversation}/messages").is_client_error, "the refusal")
+
+    visitor.say("My address is 1 Mill Lane")
+    tab.send("read", conversation=conversation, number=2)
+
+    assert "message" not in posted(tab, 2)
+    assert refresh(tab, f"conversation/{conversation}") is None
+    tab.expect("markFailed", conversation=conversation)
+    assert visitor.status()["agentRead"] == 0
+
+
+def test_a_widget_marks_only_its_own_messages_and_gets_nothing_once_its_site_is_removed(centre):
+    chat = centre.chat()
+    widget = chat.visitor.connect(push=True)
+    assert refresh(widget, "status")["agentName"] == "Ann Lee"
+    widget.send("read", message=f"{centre.visitor(chat.deployment).say('Another chat')}:1")
+    widget.expect("markFailed")
+
+    centre.deployment(chat.queue, "Shop of Ann Lee", allowedOrigins=["https://other.example"])
+    until(lambda: chat.visitor.api.request("GET", "/widget/messages").status_code == 403, "the refusal")
+    chat.reply("Secret")
+
+    until(lambda: {"type": "messages"} in widget.frames, "the hint")
+    assert refresh(widget, "status", 2) is None
+    assert "Secret" not in str(widget.frames)
