@@ -75,21 +75,23 @@ async def converse(steps: list[Step], desktop: Tab, widget: Tab | None, delays: 
 async def _receive(step: Step, tab: Tab, actions: list[Action], delays: list[float]) -> None:
     """Waits for the text, or for a hint and then reads it. The other actions, such as read marks, follow."""
     reads = [action for action in actions if action.method == "GET" and "/messages" in action.path]
-    read = None if step.is_pushed else reads[0]
+    # A server under load sends a hint in place of a push.
+    path = "/widget/messages" if step.is_by_agent else "/conversations/<<conversation>>/messages"
+    read = Action("GET", path, "", 0) if step.is_pushed else reads[0]
     start = time.perf_counter()
     has_text, has_news = asyncio.Event(), asyncio.Event()
 
     def check(text: str) -> None:
         if step.text in text:
             has_text.set()
-        if has_text.is_set() or HINT.search(text):
+        if has_text.is_set() or (HINT.search(text) and '"text":' not in text):
             has_news.set()
 
     with _listening(tab, check):
         while not has_text.is_set():
             await has_news.wait()
             has_news.clear()
-            if read:
+            if not (step.is_pushed and has_text.is_set()):
                 await tab.play([read])
     delays.append((time.perf_counter() - start) * 1000)
     await tab.play([action for action in actions if action is not read])

@@ -12,7 +12,7 @@ from collections.abc import Callable
 
 import aiohttp
 
-from centre.recording import OPEN_SOCKET, SEND_FRAME, Action, Ids, fill
+from centre.recording import OPEN_SOCKET, PLACEHOLDER, SEND_FRAME, Action, Ids, fill
 from centre.settings import SECONDS
 from raw_http import RawClient
 from support.ports import new_client_address
@@ -24,6 +24,8 @@ REQUEST_SECONDS = 20
 NO_RESPONSE = 0
 REFUSALS = (NO_RESPONSE, 429, 502, 503, 504)
 
+# The frames that a new socket needs again.
+GREETING = re.compile(r'\{"type":"(hello|push|watch|refresh(?=.*"(?:agent|status)"))"')
 COOKIE = re.compile(rb"set-cookie: ([^;]+)", re.IGNORECASE)
 RETRY_AFTER = re.compile(rb"retry-after: (\d+)", re.IGNORECASE)
 
@@ -58,12 +60,16 @@ class Tab:
         self._tally = tally
         self._tasks = tasks
         self._socket: aiohttp.ClientWebSocketResponse | None = None
-        # The last frame that a new socket needs again: the widget's `hello` or the desktop's `watch`.
-        self._greeting = ""
+        self._greetings: dict[str, str] = {}
+        self._has_news = asyncio.Event()
         self._background: dict[str, asyncio.Task[None]] = {}
 
     async def play(self, actions: list[Action], counter: str = "requests") -> None:
         for action in actions:
+            # An id can come in a frame that is still on its way.
+            while set(PLACEHOLDER.findall(action.path + action.body)) - {"random", *self.ids}:
+                self._has_news.clear()
+                await self._has_news.wait()
             if action.method == SEND_FRAME:
                 await self._send(fill(action.body, self.ids))
             elif action.method != OPEN_SOCKET:
@@ -132,8 +138,8 @@ class Tab:
             return NO_RESPONSE, b"", b""
 
     async def _send(self, frame: str) -> None:
-        if frame.startswith(('{"type":"hello"', '{"type":"watch"')):
-            self._greeting = frame
+        if greeting := GREETING.match(frame):
+            self._greetings[greeting[1]] = frame
         if self._socket is not None:
             with contextlib.suppress(ConnectionError):
                 await self._socket.send_str(frame)
@@ -152,8 +158,8 @@ class Tab:
 
     async def _listen(self, socket: aiohttp.ClientWebSocketResponse) -> None:
         self._socket = socket
-        if self._greeting:
-            await self._send(self._greeting)
+        for greeting in list(self._greetings.values()):
+            await self._send(greeting)
         while (frame := await socket.receive()).type == aiohttp.WSMsgType.TEXT:
             if frame.data == '{"type":"ping"}':
                 await self._send('{"type":"pong"}')
@@ -165,3 +171,4 @@ class Tab:
     def _publish(self, text: str) -> None:
         for listener in self.listeners:
             listener(text)
+        self._has_news.set()
