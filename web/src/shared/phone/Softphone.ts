@@ -4,8 +4,9 @@ import { reloader, Store } from "../state";
 import { toast } from "../ui";
 import { BrowserLine } from "./audio/BrowserLine";
 
-/** A failed load needs another attempt, and a restart of the phone system sends no frame. */
 const pollMs = 5000;
+/** An instance that crashes can lose a hint. */
+const idlePollMs = 300_000;
 const noPhone: Phone = { isAvailable: false, calls: [] };
 
 /** One user's phone: its calls as the server sees them, and this browser's audio connection. */
@@ -19,6 +20,7 @@ export class Softphone {
 
   private isRunning = false;
   private hasFailed = false;
+  private loadedAt = 0;
   private keys: Promise<unknown> = Promise.resolve();
 
   constructor(user: string) {
@@ -30,7 +32,7 @@ export class Softphone {
     const unsubscribe = events.subscribe(({ type }) => {
       if (type === "phone" || type === "ready" || type === "reset") this.reload();
     });
-    const poll = setInterval(() => (this.hasFailed || this.line.state.get().status !== "off") && this.reload(), pollMs);
+    const poll = setInterval(() => this.needsPoll && this.reload(), pollMs);
     // During a call the connection is left to time out, which gives a reload longer to come back.
     const leave = () => this.data.get().calls.length === 0 && this.line.disconnect();
     window.addEventListener("pagehide", leave);
@@ -64,11 +66,21 @@ export class Softphone {
     return sent;
   }
 
+  private get needsPoll(): boolean {
+    const { status } = this.line.state.get();
+    if (this.hasFailed || status === "off") return this.hasFailed;
+    const { calls, notice } = this.data.get();
+    const isIdle = status !== "connecting" && calls.length === 0 && !notice;
+    // A server without pushes sends no hint when the phone system restarts.
+    return !isIdle || !events.pushes.has("agent") || Date.now() - this.loadedAt >= idlePollMs;
+  }
+
   private readonly reload = reloader(
     async () => {
       const known = this.line.connection;
       const phone = await api.get("/phone");
       this.hasFailed = false;
+      this.loadedAt = Date.now();
       if (this.isRunning) this.show(phone, known);
     },
     // A server that runs without the part `voice` has no such route.

@@ -1,7 +1,8 @@
-/// The users whose browser tabs receive a signal: one user, or those with a permission in a division.
+/// The users whose browser tabs receive a signal: all, one user, or those with a permission in a division.
 package struct TabAudience: Hashable, Sendable {
     /// The topic that every tab subscribes to.
     package static let topic = "tabs"
+    package static let everybody = TabAudience(user: "*")
 
     package let user: String?
     package let permission: String?
@@ -26,6 +27,7 @@ package struct TabAudience: Hashable, Sendable {
     }
 
     package func includes(_ principal: Principal) -> Bool {
+        if self == .everybody { return true }
         guard let permission, principal.permissions.contains(permission) else { return principal.id == user }
         return principal.seesAllDivisions || principal.divisions.contains { $0 == division }
     }

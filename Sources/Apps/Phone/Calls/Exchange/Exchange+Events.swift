@@ -29,7 +29,12 @@ extension Exchange {
             do {
                 // Asterisk's times do not follow the test clock.
                 let start = Date()
-                try await ari.followEvents(log: services.failures, opened: { try await recover(since: start) }, handle)
+                try await ari.followEvents(
+                    log: services.failures,
+                    opened: {
+                        try await recover(since: start)
+                        services.hub.publish(TabAudience.everybody.signal(.phone))
+                    }, handle)
             } catch {
                 isReplaced = error is Replaced
                 problem =
@@ -37,7 +42,9 @@ extension Exchange {
                     ? "\(error)" : "Asterisk does not respond: \(error)"
                 report("the connection to Asterisk has failed", error)
             }
+            let users = isConnected ? browsers.users : []
             link.withLock { $0 = (nil, problem) }
+            for user in users { refreshPhone(of: user) }
             let orphans = sessions
             // The calls go on in Asterisk, and are taken up again from their files.
             await Task { for session in orphans { await session.suspend() } }.value
