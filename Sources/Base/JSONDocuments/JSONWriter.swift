@@ -1,6 +1,6 @@
 /// Writes JSON texts without spaces.
 struct JSONWriter {
-    private(set) var bytes: [UInt8] = []
+    var bytes: [UInt8] = []
     private static let digits = Array("0123456789abcdef".utf8)
 
     /// Reserves capacity for a typical response or event.
@@ -14,23 +14,25 @@ struct JSONWriter {
         case .number(let number): write(number)
         case .text(let text): write(text)
         case .list(let items):
-            bytes.append(UInt8(ascii: "["))
+            write(mark: "[")
             for (index, item) in items.enumerated() {
-                if index > 0 { bytes.append(UInt8(ascii: ",")) }
+                if index > 0 { write(mark: ",") }
                 write(item)
             }
-            bytes.append(UInt8(ascii: "]"))
+            write(mark: "]")
         case .object(let members):
-            bytes.append(UInt8(ascii: "{"))
+            write(mark: "{")
             for (index, member) in members.enumerated() {
-                if index > 0 { bytes.append(UInt8(ascii: ",")) }
+                if index > 0 { write(mark: ",") }
                 write(member.name)
-                bytes.append(UInt8(ascii: ":"))
+                write(mark: ":")
                 write(member.value)
             }
-            bytes.append(UInt8(ascii: "}"))
+            write(mark: "}")
         }
     }
+
+    mutating func write(mark: Unicode.Scalar) { bytes.append(UInt8(ascii: mark)) }
 
     private mutating func write(raw text: String) {
         var text = text
@@ -44,17 +46,18 @@ struct JSONWriter {
     }
 
     private mutating func write(_ text: String) {
-        bytes.append(UInt8(ascii: "\""))
-        if text.utf8.allSatisfy(Self.isPlain) { write(raw: text) } else { write(escaping: text) }
-        bytes.append(UInt8(ascii: "\""))
+        write(mark: "\"")
+        var text = text
+        text.withUTF8 { if $0.allSatisfy(Self.isPlain) { bytes.append(contentsOf: $0) } else { write(escaping: $0) } }
+        write(mark: "\"")
     }
 
     private static func isPlain(_ byte: UInt8) -> Bool {
         byte >= 0x20 && byte != 0x7F && byte != UInt8(ascii: "\"") && byte != UInt8(ascii: "\\")
     }
 
-    private mutating func write(escaping text: String) {
-        for byte in text.utf8 {
+    private mutating func write(escaping text: UnsafeBufferPointer<UInt8>) {
+        for byte in text {
             switch byte {
             case UInt8(ascii: "\""), UInt8(ascii: "\\"): bytes += [UInt8(ascii: "\\"), byte]
             case 0x0A: write(raw: "\\n")

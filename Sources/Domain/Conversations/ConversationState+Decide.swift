@@ -54,6 +54,7 @@ package struct ConversationTurn {
         case .codeAwaited(let ticket, let agent): codeAwaited(ticket, by: agent)
         case .end(let agent): return end(by: agent)
         case .abandon: return abandon()
+        case .checked(let request, let right): return take(request, with: right)
         case .finish(let reason, let agent): return end(by: agent, as: reason)
         case .change(let change): return self.change(change)
         case .transfer(let transfer): return self.transfer(transfer)

@@ -116,6 +116,10 @@ extension GoldenBytes {
           2b0105656d61696c
         conversation event protectionSet
           2c01
+        conversation command checked
+          2d000003616e6e
+        conversation command checked (2)
+          2d010101016e
         conversation command follow
           1e0573616c6573056e6f727468000007010178ff3200000103616e6e010362656e00000203616e6e640362656e280000
           000001046e616d65045a6fc3ab020463617365013100000103652d31010362656e000001054f7264657202000103742d
@@ -303,6 +307,10 @@ extension GoldenBytes {
           1a0102
         conversation reply delivery
           1b0103
+        conversation reply undecided
+          1c01
+        conversation reply ending
+          1d010000000000ceeeb5400600
         conversation reply created
           020263310573616c6573000000060107656e676c697368ffff0000000000000000000000000000000000000200000001
           00ceeeb54006000100ceeeb54006000100ceeeb540060001000000010400ceeeb5400600010000000000000202633101

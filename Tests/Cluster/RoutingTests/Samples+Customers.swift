@@ -22,6 +22,9 @@ extension Samples {
 
     static let linkCommands: [ConversationCommand] = [.claim(zoe), .unlink(zoe, dropping: ["email"])]
     static let protectionCommands: [ConversationCommand] = [.protect(true)]
+    static let checkedCommands: [ConversationCommand] = [
+        .checked(.end, .owner(ann)), .checked(.abandon, .divisions(["n"])),
+    ]
     static let protectionEvents: [ConversationEvent] = [.protectionSet(true)]
     static let linkEvents: [ConversationEvent] = [.verificationSet(.confirmed), .unlinked(dropping: ["email"])]
 

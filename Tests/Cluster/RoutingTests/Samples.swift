@@ -268,7 +268,8 @@ enum Samples {
         work.partOf = ConversationID("c0")
         return work
     }
-    static let conversationCommands = releasedConversationCommands + channelCommands + linkCommands + protectionCommands
+    static let conversationCommands =
+        releasedConversationCommands + channelCommands + linkCommands + protectionCommands + checkedCommands
     private static let releasedConversationCommands: [ConversationCommand] = [
         .follow(inThread, within: .seconds(9)),
         .connected(ticket, connection, attempts: []),
@@ -324,7 +325,7 @@ enum Samples {
             .notConnected, .leaving, .agentOffQueue, .handledOtherwise(.held), .consulting, .notConsulting, .isCallback,
             .dialing, .notDialing, .crowded, .located(ticket, sales), .copy([4]), .mediumOpen, .referred(nil),
             .referred(ConversationID("c2")), .posted(2, at: time), .notWritten, .leased, .leaseLost(.expired),
-            .delivery(.read),
+            .delivery(.read), .undecided(awaitsOwner: true), .ending(ticket: 1, at: time),
         ]
         if let view = bench.view {
             replies += [.created(view, isNew: true), .created(view, isNew: false), .view(view)]

@@ -107,6 +107,13 @@ public distributed actor Conversation: EntityActor {
 
     // MARK: Handling
 
+    /// Checks the caller's right and performs the request in one decision, or replies `undecided`.
+    public distributed func perform(
+        _ request: CheckedRequest, with right: CallerRight
+    ) async throws -> ConversationReply {
+        try await send(.checked(request, right))
+    }
+
     /// Holds, resumes, parks or unparks the connected contact.
     public distributed func handle(_ change: HandlingChange, by agent: AgentID?) async throws -> ConversationReply {
         try await send(.handle(change, by: agent))

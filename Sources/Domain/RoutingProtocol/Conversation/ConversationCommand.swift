@@ -81,6 +81,8 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     indirect case reportDelivery(DeliveryReport)  // wire: tag=41 since=24
     /// Exempts the conversation from retention, or ends that.
     case protect(Bool)  // wire: tag=44 since=25
+    /// Performs the request if the right covers it, and otherwise replies `undecided`.
+    indirect case checked(CheckedRequest, CallerRight)  // wire: tag=45 since=25
     // Queries.
     case view  // wire: tag=9
     /// Returns the whole state, for a backup.
@@ -309,6 +311,15 @@ public enum ConversationReply: EntityMessage, Equatable {  // wire: since=23
     case leaseLost(Lease.State?)  // wire: tag=26 since=24
     /// The state of the reported message, or nil if it has none.
     case delivery(DeliveryState?)  // wire: tag=27 since=24
+    /// The conversation alone cannot allow a checked request; nothing changed. `awaitsOwner`: the queue's message that
+    /// makes the caller the owner may be in flight.
+    case undecided(awaitsOwner: Bool)  // wire: tag=28 since=25
+    /// A checked request has asked, at this time, for the end of the interaction that has this ticket.
+    case ending(ticket: UInt32, at: Instant)  // wire: tag=29 since=25
+
+    public var isTransient: Bool {
+        if case .undecided = self { true } else { false }
+    }
 }
 
 /// Why a conversation ended.

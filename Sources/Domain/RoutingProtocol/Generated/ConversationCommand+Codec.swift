@@ -150,6 +150,11 @@ extension ConversationCommand {
             writer.require(.v25)
             writer.write(44 as UInt8)
             writer.write(value0)
+        case .checked(let value0, let value1):
+            writer.require(.v25)
+            writer.write(45 as UInt8)
+            value0.encode(into: &writer)
+            value1.encode(into: &writer)
         case .view: writer.write(9 as UInt8)
         case .copy: writer.write(31 as UInt8)
         case .restore(let value0):
@@ -231,6 +236,7 @@ extension ConversationCommand {
         case 40: self = .useLease(try reader.read(), try reader.read())
         case 41: self = .reportDelivery(try reader.read())
         case 44: self = .protect(try reader.readFlag())
+        case 45: self = .checked(try reader.read(), try reader.read())
         case 9: self = .view
         case 31: self = .copy
         case 32: self = .restore(try reader.readBytes())
@@ -420,6 +426,15 @@ extension ConversationReply {
             writer.require(.v24)
             writer.write(27 as UInt8)
             writer.write(value0)
+        case .undecided(let value0):
+            writer.require(.v25)
+            writer.write(28 as UInt8)
+            writer.write(value0)
+        case .ending(let value0, let value1):
+            writer.require(.v25)
+            writer.write(29 as UInt8)
+            writer.write(value0)
+            writer.write(value1)
         }
     }
 
@@ -453,6 +468,8 @@ extension ConversationReply {
         case 25: self = .leased
         case 26: self = .leaseLost(try reader.readOptional())
         case 27: self = .delivery(try reader.readOptional())
+        case 28: self = .undecided(awaitsOwner: try reader.readFlag())
+        case 29: self = .ending(ticket: try reader.read(UInt32.self), at: try reader.readInstant())
         case let tag: throw .unknownTag("conversation reply", Int(tag))
         }
     }

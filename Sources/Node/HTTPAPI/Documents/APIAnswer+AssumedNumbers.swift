@@ -20,7 +20,7 @@ extension APIAnswer {
                 "pointer": .text(pointer), "detail": .text("was read as \(taken.e164), but could be \(others)"),
             ]
         }
-        guard !warnings.isEmpty, case .json(let shown) = content else { return self }
+        guard !warnings.isEmpty, let shown = json else { return self }
         var answer = self
         answer.content = .json(
             shown.setting("customerWarnings", to: .list((shown["customerWarnings"]?.list ?? []) + warnings)))

@@ -5,7 +5,7 @@ import Primitives
 import Routing
 
 /// A conversation in JSON, from its own log and its live ticket.
-struct ConversationBody {
+struct ConversationBody: JSONObjectSource {
     let view: ConversationView
     /// The ticket as the queue's shard has it. Nil while it is in transit to or from the queue, or after the end.
     let live: QueuedTicketView?
@@ -51,42 +51,47 @@ struct ConversationBody {
         return .text(name)
     }
 
-    var body: JSONValue {
+    func members<Members: JSONMembers>() -> Members {
         let work = view.work
-        var members: [JSONValue.Member] = [
-            .init("id", .text(view.id.key)), .init("division", .text(work.division)),
-            .init("createdAt", .time(view.created)),
-        ]
-        members +=
-            (JSONValue.fields([
-                "endedAt": .time(view.ended), "owner": view.owner.map { .text($0.key) },
-                "label": work.label.map { .text($0) }, "externalId": work.externalID.map { .text($0) },
-                "callback": work.callback.map(callback), "name": workItemName,
-                "partOf": work.partOf.map { .text($0.key) },
-                "addedInteractions": addedNames, "messageCount": messageCount,
-                "skills": .list(work.routing.skills.map(Self.skill)),
-                "identification": .text(work.identification.name),
-                "customerId": work.identification.customer.map { .text($0.key) },
-                "customerUnverified": unverifiedMark,
-                "degraded": work.routing.isDegraded ? true : nil, "treatment": work.treatment.map(treatment),
-                "decisions": RuleBody.decisions(work.routing.decisions),
-                "customerWarnings": ContactBody.warnings(work.customer),
-                "customer": Self.object(work.customer), "attributes": Self.object(work.attributes),
-            ]).members ?? [])
-        if let lease = work.lease { members.append(.init("lease", LeaseRoutes.view(lease))) }
-        let interaction = interaction
-        members += interaction
-        let all = [named(interaction)] + added.map { $0.named($0.interaction) }
-        members.append(.init("interactions", .list(all)))
-        return .object(members)
+        var members = Members()
+        members.add("id", .text(view.id.key))
+        members.add("division", .text(work.division))
+        members.add("createdAt", .time(view.created))
+        members.add("endedAt", .time(view.ended))
+        members.add("owner", view.owner.map { .text($0.key) })
+        members.add("label", work.label.map { .text($0) })
+        members.add("externalId", work.externalID.map { .text($0) })
+        members.add("callback", work.callback.map(callback))
+        members.add("name", workItemName)
+        members.add("partOf", work.partOf.map { .text($0.key) })
+        members.add("addedInteractions", addedNames)
+        members.add("messageCount", messageCount)
+        members.add("skills", .list(work.routing.skills.map(Self.skill)))
+        members.add("identification", .text(work.identification.name))
+        members.add("customerId", work.identification.customer.map { .text($0.key) })
+        members.add("customerUnverified", unverifiedMark)
+        members.add("degraded", work.routing.isDegraded ? true : nil)
+        members.add("treatment", work.treatment.map(treatment))
+        members.add("decisions", RuleBody.decisions(work.routing.decisions))
+        members.add("customerWarnings", ContactBody.warnings(work.customer))
+        members.add("customer", Self.object(work.customer))
+        members.add("attributes", Self.object(work.attributes))
+        members.add("lease", work.lease.map(LeaseRoutes.view))
+        let own: Members = interaction()
+        members.add(contentsOf: own)
+        members.add("interactions", objects: [named(own)] + added.map { $0.named($0.interaction()) })
+        return members
     }
 
     private var addedNames: JSONValue? { view.added.isEmpty ? nil : .list(view.added.map { .text($0.id.key) }) }
 
     private var messageCount: JSONValue? { view.transcript.map { .integer(Int64(clamping: $0.count)) } }
 
-    private func named(_ interaction: [JSONValue.Member]) -> JSONValue {
-        .object([JSONValue.Member("id", .text(view.id.key))] + interaction)
+    private func named<Members: JSONMembers>(_ interaction: Members) -> Members {
+        var members = Members()
+        members.add("id", .text(view.id.key))
+        members.add(contentsOf: interaction)
+        return members
     }
 
     private func treatment(_ applied: AppliedTreatment) -> JSONValue {
@@ -110,21 +115,26 @@ struct ConversationBody {
     }
 
     /// The fields of the conversation's own interaction. They also appear at the top level.
-    private var interaction: [JSONValue.Member] {
+    private func interaction<Members: JSONMembers>() -> Members {
         let position = (live?.position).flatMap { $0 > 0 && isWaiting ? JSONValue.integer(Int64($0)) : nil }
-        return JSONValue.fields([
-            "state": .text(state), "endReason": view.endReason.map { .text($0.description) },
-            "transferredTo": view.transferredTo.map { .text($0) }, "mediaType": .text(view.work.media.description),
-            "direction": view.work.isOutbound ? "outbound" : "inbound",
-            "queue": .text(view.work.queue.key),
-            "waitingSince": ["ended", "scheduled", "selfService"].contains(state) || view.owner != nil
-                ? nil : .time(live?.waitingSince ?? view.waitingSince),
-            "consult": view.consultTalks.map { !$0 ? "alerting" : view.handling == .held ? "talking" : "held" },
-            "participants": participants.isEmpty ? nil : .list(participants),
-            "position": position, "ewt": isWaiting ? live?.expectedWait.map(Self.wait) : nil,
-            "priority": .integer(Int64(view.work.routing.priority)),
-            "segments": .list(segments.map(\.body)),
-        ]).members ?? []
+        var members = Members()
+        members.add("state", .text(state))
+        members.add("endReason", view.endReason.map { .text($0.description) })
+        members.add("transferredTo", view.transferredTo.map { .text($0) })
+        members.add("mediaType", .text(view.work.media.description))
+        members.add("direction", view.work.isOutbound ? "outbound" : "inbound")
+        members.add("queue", .text(view.work.queue.key))
+        members.add(
+            "waitingSince",
+            ["ended", "scheduled", "selfService"].contains(state) || view.owner != nil
+                ? nil : .time(live?.waitingSince ?? view.waitingSince))
+        members.add("consult", view.consultTalks.map { !$0 ? "alerting" : view.handling == .held ? "talking" : "held" })
+        members.add("participants", participants.isEmpty ? nil : .list(participants))
+        members.add("position", position)
+        members.add("ewt", isWaiting ? live?.expectedWait.map(Self.wait) : nil)
+        members.add("priority", .integer(Int64(view.work.routing.priority)))
+        members.add("segments", objects: segments.map { $0.members() })
+        return members
     }
 
     private var participants: [JSONValue] {

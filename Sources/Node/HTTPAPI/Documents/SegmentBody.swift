@@ -3,7 +3,7 @@ import Primitives
 import Routing
 
 /// One agent's part in a conversation, in JSON.
-struct SegmentBody {
+struct SegmentBody: JSONObjectSource {
     let id: SegmentID
     let queue: QueueID
     let agent: AgentID
@@ -92,13 +92,20 @@ struct SegmentBody {
             ]).members ?? []) + ReceiptBody(receipt, at: offered).members)
     }
 
-    var body: JSONValue {
-        .fields([
-            "id": .text(id.text), "queue": .text(queue.key), "agent": .text(agent.key), "role": .text(role.rawValue),
-            "state": .text(state), "offeredAt": .time(offered), "connectedAt": .time(connected),
-            "endedAt": .time(ended), "wrapUpCode": code.map { .text($0) },
-            "wrapUpByDefault": codeByDefault ? true : nil, "notes": notes.map { .text($0) },
-            "wrapUpCodes": codes.map { .list($0.map { .text($0) }) },
-        ])
+    func members<Members: JSONMembers>() -> Members {
+        var members = Members()
+        members.add("id", .text(id.text))
+        members.add("queue", .text(queue.key))
+        members.add("agent", .text(agent.key))
+        members.add("role", .text(role.rawValue))
+        members.add("state", .text(state))
+        members.add("offeredAt", .time(offered))
+        members.add("connectedAt", .time(connected))
+        members.add("endedAt", .time(ended))
+        members.add("wrapUpCode", code.map { .text($0) })
+        members.add("wrapUpByDefault", codeByDefault ? true : nil)
+        members.add("notes", notes.map { .text($0) })
+        members.add("wrapUpCodes", codes.map { .list($0.map { .text($0) }) })
+        return members
     }
 }

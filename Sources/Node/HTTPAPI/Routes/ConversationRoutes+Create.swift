@@ -10,7 +10,7 @@ extension ConversationRoutes {
     /// - Parameter medium: the medium that the path implies, or nil if the body names it.
     static func create(
         _ request: APIRequest, _ services: APIServices, as medium: MediaType?,
-        shown show: (ConversationBody) -> JSONValue = { $0.body }
+        shown show: (_ status: Int, ConversationBody) -> APIAnswer = { APIAnswer($0, object: $1) }
     ) async throws -> APIAnswer {
         do {
             return try await admit(request, services, as: medium, shown: show)
@@ -35,7 +35,7 @@ extension ConversationRoutes {
 
     private static func admit(
         _ request: APIRequest, _ services: APIServices, as medium: MediaType?,
-        shown show: (ConversationBody) -> JSONValue
+        shown show: (Int, ConversationBody) -> APIAnswer
     ) async throws -> APIAnswer {
         let principal = request.principal
         if principal.isOnlyAgent, request.body["direction"]?.text != "outbound" {
@@ -68,11 +68,11 @@ extension ConversationRoutes {
         }
         let country = services.configurationCache.current.country(ofLine: request.body["serviceLine"]?.text)
         guard isNew else {
-            return APIAnswer(200, show(try await body(of: view, services)))
+            return show(200, try await body(of: view, services))
                 .warningOfAssumedNumbers(in: request, country: country)
         }
         let path = medium == .workitem ? "workitems" : "conversations"
-        return APIAnswer(201, show(ConversationBody(view, services)))
+        return show(201, ConversationBody(view, services))
             .with("Location", "\(Route.base)/\(path)/\(view.id)")
             .warningOfAssumedNumbers(in: request, country: country)
     }

@@ -36,6 +36,11 @@ extension ConversationRoutes {
         let claim = try LeaseRoutes.claim(in: request, services)
         if content.fallbackText != nil { try services.require(.v24, for: "quick replies and cards") }
         let isTracked = content.sender != .customer && services.node.format >= .v24
+        if claim == nil, request.body["choice"] == nil, request.body["payload"] == nil,
+            let message = try await postChecked(content, request, services)
+        {
+            return APIAnswer(201, MessageBody.view(message, isTracked ? .pending : nil))
+        }
         let watch = EntityWatch(id.entity, services)
         defer { watch.end() }
         guard var seen = try await view(id, services) else { throw missing(text) }

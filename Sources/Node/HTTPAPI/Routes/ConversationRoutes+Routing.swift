@@ -45,6 +45,7 @@ extension ConversationRoutes {
                 roles: [.admin, .supervisor, .agent], query: [interaction], body: .empty,
                 answers: [.init(status: 200, note: "The updated conversation.", schema: .conversation)]
             ) { request, services in
+                if let answer = try await handleChecked(change, request, services) { return answer }
                 if let item = try await TypedItemActions(request, services) {
                     return await item.answer(try await item.handle(change), asConversation: true)
                 }
@@ -204,14 +205,14 @@ extension ConversationRoutes {
         case .leased: throw Problem.inSelfService
         case .leaseLost(let state): throw Problem.leaseLost(state)
         case .unknownSegment: throw Problem.notFound("such participant")
-        case .created, .view, .segmentOpen, .located, .copy: throw Problem.failure()
+        case .created, .view, .segmentOpen, .located, .copy, .undecided, .ending: throw Problem.failure()
         }
     }
 
     static func shown(
         _ text: String, _ request: APIRequest, _ services: APIServices
     ) async throws -> APIAnswer {
-        try await Problem.afterChange { APIAnswer(200, try await body(text, request, services).body) }
+        try await Problem.afterChange { APIAnswer(200, object: try await body(text, request, services)) }
     }
 
     /// Waits until the conversation has entered its next queue.

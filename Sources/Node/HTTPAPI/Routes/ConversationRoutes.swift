@@ -86,18 +86,20 @@ enum ConversationRoutes {
             let added = try await body(of: view, services)
             if mayRead(added, request.principal) { found.added.append(added) }
         }
-        return APIAnswer(200, found.body)
+        return APIAnswer(200, object: found)
     }
 
     // MARK: ending
 
     private static func abandon(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        try await onInteraction(request, services) {
+        if let answer = try await finishChecked(.abandon, request, services) { return answer }
+        return try await onInteraction(request, services) {
             try await finish($0, services, by: nil, seen: $1) { try await $0.abandon() }
         }
     }
 
     private static func end(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        if let answer = try await finishChecked(.end, request, services) { return answer }
         if let item = try await TypedItemActions(request, services) {
             return await item.answer(try await item.end(as: nil), asConversation: true)
         }
@@ -122,7 +124,7 @@ enum ConversationRoutes {
             try await operation(services.system.conversation(id))
         }
         switch reply {
-        case .done: break
+        case .done, .ending: break
         case .unknown: throw missing(text)
         case .alreadyConnected: throw Problem.conflict("An agent is connected: end the conversation instead")
         case .alreadyEnded: throw Problem.conflict("The conversation has ended already")
@@ -132,18 +134,25 @@ enum ConversationRoutes {
         case .referred(let other): throw Referral(interaction: other)
         case .created, .view, .unknownSegment, .segmentOpen, .notConnected, .leaving, .agentOffQueue, .handledOtherwise,
             .consulting, .notConsulting, .dialing, .notDialing, .crowded, .located, .copy, .mediumOpen, .posted,
-            .notWritten, .leased, .leaseLost, .delivery:
+            .notWritten, .leased, .leaseLost, .delivery, .undecided:
             throw Problem.failure()
         }
-        // The queue's confirmation that it has removed the ticket takes a moment.
+        return try await awaitEnd(of: id, watch, request, services) { try await view(id, services) }
+    }
+
+    /// Waits for the queue's confirmation that it has removed the ticket.
+    static func awaitEnd(
+        of id: ConversationID, _ watch: EntityWatch, _ request: APIRequest, _ services: APIServices,
+        _ read: () async throws -> ConversationView?
+    ) async throws -> APIAnswer {
         let commanded = ContinuousClock.now
         return try await Problem.afterChange {
             while try await watch.next(since: commanded) {
-                if let view = try await view(id, services), view.ended != nil {
-                    return APIAnswer(200, ConversationBody(view, services).body)
+                if let view = try await read(), view.ended != nil {
+                    return APIAnswer(200, object: ConversationBody(view, services))
                 }
             }
-            let after = try await body(text, request, services)
+            let after = try await body(id.key, request, services)
             return APIAnswer(after.view.ended == nil ? 202 : 200, after.body)
         }
     }

@@ -7,6 +7,7 @@ struct APIAnswer: Sendable {
     enum Content: Sendable {
         case none
         case json(JSONValue)
+        case object(any JSONObjectSource & Sendable)
         case constantJSON(ConstantBody)
         case text(String, type: String)
         case stream(ResponseBody)
@@ -19,6 +20,11 @@ struct APIAnswer: Sendable {
     init(_ status: Int = 200, _ body: JSONValue) {
         self.status = status
         content = .json(body)
+    }
+
+    init(_ status: Int, object: some JSONObjectSource & Sendable) {
+        self.status = status
+        content = .object(object)
     }
 
     init(constantJSON body: ConstantBody) {
@@ -44,6 +50,14 @@ struct APIAnswer: Sendable {
 
     static let noContent = APIAnswer(empty: 204)
     static let notModified = APIAnswer(empty: 304)
+
+    var json: JSONValue? {
+        switch content {
+        case .json(let value): value
+        case .object(let object): object.body
+        case .none, .constantJSON, .text, .stream: nil
+        }
+    }
 
     func with(_ name: String, _ value: String) -> APIAnswer {
         var answer = self

@@ -237,6 +237,7 @@ struct APIResponder {
         case .none: return Response(status: head.status, headers: head.headerFields)
         case .stream(let body): return Response(status: head.status, headers: head.headerFields, body: body)
         case .json(let value): bytes = ByteBuffer(bytes: value.encoded)
+        case .object(let object): bytes = ByteBuffer(bytes: object.encoded)
         case .constantJSON(let body): bytes = body.plain
         case .text(let text, let type):
             contentType = type

@@ -82,7 +82,7 @@ struct Route: Sendable {
         route.handler = { [handler] request, services in
             try await withTaskExecutorPreference(globalConcurrentExecutor) {
                 var answer = try await handler(request, services)
-                if case .json(let body) = answer.content {
+                if let body = answer.json {
                     answer.content = .text(String(decoding: body.encoded, as: UTF8.self), type: "application/json")
                 }
                 return answer

@@ -33,7 +33,7 @@ extension WorkItemRoutes {
         let showsIDs = request.query["view"] == "ids"
         var batch = LineBatch(thing: "a work item", schema: .newWorkItem) { line in
             let answer = try await create(line, services, isInBatch: true)
-            guard case .json(let item) = answer.content else { throw Problem.failure() }
+            guard let item = answer.json else { throw Problem.failure() }
             return (answer.status, showsIDs ? item["id"] : item)
         }
         if showsIDs {
@@ -68,7 +68,7 @@ extension WorkItemRoutes {
             one.body = input
             one.principal = request.principal.limited(to: route.roles)
             let answer = try await route.handler(one, services)
-            guard case .json(let item) = answer.content else { throw Problem.failure() }
+            guard let item = answer.json else { throw Problem.failure() }
             return (answer.status, item)
         }
         return APIAnswer(200, ["items": .list(results)])

@@ -49,7 +49,9 @@ enum WorkItemRoutes {
             }
             if isDryRun { throw Problem.invalid("/worktype", "is required for a dry run") }
             try UntypedItemActions.check(request.body, against: .newUntypedWorkItem)
-            return try await ConversationRoutes.create(request, services, as: .workitem) { WorkItemBody(item: $0).body }
+            return try await ConversationRoutes.create(request, services, as: .workitem) {
+                APIAnswer($0, WorkItemBody(item: $1).body)
+            }
         }
         try services.require(.v24, for: "worktypes")
         if principal.isOnlyAgent, let field = supervisorFields.first(where: { request.body[$0] != nil }) {
