@@ -5,6 +5,7 @@ package struct APIPolicy: Sendable, Equatable {
     package static let originLimit = 100
     package static let rates = 0...1_000_000
     package static let bursts = 1...10_000_000
+    package static let capacities = 0...1_000_000
     package static let originRule = "must be * or an origin such as https://crm.example.com, without a path"
 
     /// Origins, or `*` for all.
@@ -12,6 +13,8 @@ package struct APIPolicy: Sendable, Equatable {
     /// 0 turns the limit off.
     package var requestsPerSecond = 10_000
     package var burst = 50_000
+    /// The capacity of the ``AdmissionPolicy``.
+    package var concurrentRequests = 1_024
 
     package init() {}
 

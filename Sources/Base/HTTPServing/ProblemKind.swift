@@ -11,6 +11,7 @@ package struct ProblemKind: Sendable {
     package static let rateLimited = Self(429, "rate-limited", "Too many requests")
     package static let internalError = Self(500, "internal-error", "The request failed")
     package static let notExecuted = Self(503, "not-executed", "The service is not available")
+    package static let overloaded = Self(503, "overloaded", "The server is overloaded")
     package static let outcomeUnknown = Self(504, "outcome-unknown", "The outcome is unknown")
 
     let status: Int

@@ -13,6 +13,8 @@ public final class APIClient: Sendable {
     }
 
     private static let agent = "tandem-client/1"
+    /// This task's requests wait for a connection as if they were this much older, and so behind newer ones.
+    @TaskLocal package static var yieldTime = Duration.zero
 
     private let servers: [Server]
     /// The error that calls report at once if there is no usable server.

@@ -14,9 +14,10 @@ public struct APIResponse: Sendable {
     }
 
     /// The pause that a 429 response requests, from one second to an hour; nil for any other status.
-    public var rateLimitPause: Duration? {
-        guard status == 429 else { return nil }
-        return .seconds(min(max(header("Retry-After").flatMap { Int($0) } ?? 1, 1), 3_600))
+    public var rateLimitPause: Duration? { status == 429 ? retryAfter : nil }
+
+    package var retryAfter: Duration {
+        .seconds(min(max(header("Retry-After").flatMap { Int($0) } ?? 1, 1), 3_600))
     }
 
     /// The value of the first header field of this name, whatever its case; `nil` if there is none.

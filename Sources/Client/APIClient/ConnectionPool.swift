@@ -9,6 +9,8 @@ import Synchronization
 final class ConnectionPool: Sendable {
     private struct Waiter {
         let number: UInt64
+        /// The time of arrival, less ``APIClient/yieldTime``.
+        let rank: ContinuousClock.Instant
         /// Gets a connection, or `nil` for the right to open one.
         let turn: EventLoopPromise<HTTPConnection?>
     }
@@ -17,7 +19,7 @@ final class ConnectionPool: Sendable {
         var idle: [(connection: HTTPConnection, since: NIODeadline)] = []
         /// Connections that exist or are being opened, idle ones included.
         var open = 0
-        /// The newest last.
+        /// The highest rank last.
         var waiting: [Waiter] = []
         var lastWaiter: UInt64 = 0
     }
@@ -95,8 +97,9 @@ final class ConnectionPool: Sendable {
             guard state.waiting.count < ClientLimits.waitingPerServer else { return .refused }
             state.lastWaiter += 1
             let turn = dialer.group.next().makePromise(of: HTTPConnection?.self)
-            let waiter = Waiter(number: state.lastWaiter, turn: turn)
-            state.waiting.append(waiter)
+            let waiter = Waiter(number: state.lastWaiter, rank: .now - APIClient.yieldTime, turn: turn)
+            let below = state.waiting.lastIndex { $0.rank <= waiter.rank }
+            state.waiting.insert(waiter, at: below.map { $0 + 1 } ?? 0)
             return .wait(waiter)
         }
         for connection in expired { connection.close() }

@@ -49,6 +49,7 @@ public struct TandemClient: Sendable {
     /// - Parameters:
     ///   - target: the full path and query, percent-encoded.
     ///   - waitsWhenRateLimited: after a 429, repeats the request when `Retry-After` allows, for up to four seconds.
+    ///     If every server is overloaded, it does so for up to ten.
     /// - Throws: ``TandemError`` if no node responded.
     public func send(
         _ method: String, _ target: String, body: [UInt8]? = nil, headers: [(String, String)] = [],
@@ -65,7 +66,12 @@ public struct TandemClient: Sendable {
         var notExecuted: Result<APIResponse, TandemError> = .failure(.unavailable("no attempt was made"))
         // Once an attempt may have been executed, a later "not executed" must not hide that.
         var unknown: Result<APIResponse, TandemError>?
-        for pause in [.zero] + Self.pauses where ContinuousClock.now < deadline {
+        var overloadPause: Duration?
+        for var pause in [.zero] + Self.pauses where ContinuousClock.now < deadline {
+            if let requested = overloadPause.take() {
+                pause = requested * Double.random(in: 1...1.5)
+                guard waitsWhenRateLimited, .now + pause < deadline else { break }
+            }
             if pause > .zero { try await Task.sleep(for: pause) }
             for node in nodes.order() where ContinuousClock.now < deadline {
                 do {
@@ -74,6 +80,10 @@ public struct TandemClient: Sendable {
                         timeout: timeout)
                     switch response.status {
                     case 429: return try unknown?.get() ?? response
+                    case 503 where (try? TandemJSON.decode(APIProblem.self, from: response.body))?.type == "overloaded":
+                        notExecuted = .success(response)
+                        overloadPause = response.retryAfter
+                        continue
                     case 503: notExecuted = .success(response)
                     case 504: unknown = .success(response)
                     default: return response

@@ -82,7 +82,7 @@ import Testing
         #expect(server.mostOpenConnections > 1)
     }
 
-    @Test func `the newest of those that wait for a connection goes first`() async throws {
+    @Test func `the newest of those that wait for a connection goes first, unless it yields`() async throws {
         let (one, others) = (group.next().makePromise(of: Void.self), group.next().makePromise(of: Void.self))
         let server = try await ScriptedServer.start(on: group) { request in
             let gate = request.connection == 1 ? one : others
@@ -96,10 +96,15 @@ import Testing
             for path in ["/old", "/middle", "/new"] {
                 tasks.addImmediateTask { _ = try await client.send("GET", path) }
             }
+            tasks.addImmediateTask {
+                _ = try await APIClient.$yieldTime.withValue(.seconds(3_600)) {
+                    try await client.send("GET", "/report")
+                }
+            }
             one.succeed()
-            #expect(try await eventually { server.requests.count == ClientLimits.connectionsPerServer + 3 })
+            #expect(try await eventually { server.requests.count == ClientLimits.connectionsPerServer + 4 })
         }
-        #expect(server.requests.suffix(3).map(\.path) == ["/new", "/middle", "/old"])
+        #expect(server.requests.suffix(4).map(\.path) == ["/new", "/middle", "/old", "/report"])
     }
 
     @Test func `a request that waited in vain for a connection was not sent`() async throws {

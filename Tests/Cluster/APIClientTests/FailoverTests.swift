@@ -85,6 +85,17 @@ import Testing
         #expect(servers.flatMap(\.calls).count == 2)
     }
 
+    @Test func `overloaded servers are each asked once, and again only when Retry-After allows`() async throws {
+        let body = #"{"type":"overloaded","title":"","status":503,"detail":""}"#
+        func busy(_ seconds: Int) -> [ScriptedServer.Step] {
+            [.send("HTTP/1.1 503 X\r\nRetry-After: \(seconds)\r\nContent-Length: \(body.utf8.count)\r\n\r\n\(body)")]
+        }
+        let (client, servers) = try await servers(busy(60), busy(60), busy(1), busy(1), Self.response(201))
+        #expect(try await client.send("POST", "/x").status == 503)
+        #expect(servers.map(\.requests.count) == [1, 1])
+        #expect(try await client.send("POST", "/x").status == 201)
+    }
+
     @Test func `a rate-limited stream is opened again`() async throws {
         let (client, _) = try await servers(Self.response(429), [.send(Self.streamHead + Self.event("1"))])
         await #expect(throws: Done.self) {

@@ -1,5 +1,6 @@
 import Cluster
 import JSONDocuments
+import Primitives
 import Testing
 
 /// The frequent commands of an interaction, which read nothing before their decision.

@@ -1,6 +1,7 @@
 import Cluster
 import ContactCentre
 import HTTPAPI
+import HTTPServing
 import Logging
 import NIOCore
 import NIOPosix
@@ -20,6 +21,7 @@ struct TestServer: Sendable {
     let port: Int
     let isSecure: Bool
     let authorityFile: String?
+    let admission: AdmissionGate
 
     /// Starts a server, runs `body` with it, and stops it gracefully.
     static func run(
@@ -73,7 +75,7 @@ struct TestServer: Sendable {
             guard let port = await iterator.next() else { throw TestFailure("the server did not start") }
             let started = TestServer(
                 node: node, system: system, port: port, isSecure: authority != nil,
-                authorityFile: authority?.authorityFile)
+                authorityFile: authority?.authorityFile, admission: server.admission)
             do {
                 try await body(started)
             } catch {

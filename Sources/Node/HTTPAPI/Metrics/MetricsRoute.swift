@@ -19,6 +19,7 @@ enum MetricsRoute {
             + NodeMetrics.text(services.node.workCounters)
         var server = PrometheusText()
         services.requests.write(prefix: "tandem", into: &server)
+        services.admission.write(prefix: "tandem", into: &server)
         server.single("tandem_http_event_streams", .gauge, "Open event streams.", Double(services.feeds.count))
         ProcessMetrics.write(into: &server)
         let led = Set(figures.log.groups.filter { $0.role == .leader }.map(\.shard))

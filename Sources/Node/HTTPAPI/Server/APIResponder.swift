@@ -10,7 +10,7 @@ import Primitives
 /// Validates a request, passes it to its route, and turns the result or error into a response.
 ///
 /// Order of the checks: path, method, token, role, rate limit, `Accept`, query, headers, size, type and form of the
-/// body, fields.
+/// body, fields, load.
 struct APIResponder {
     /// Bytes of a request body.
     static let bodyLimit = 1 << 20
@@ -18,6 +18,7 @@ struct APIResponder {
     private static let inlineBodyLimit = 64 << 10
     /// Lines of an NDJSON body, blank ones included.
     private static let lineLimit = 100_000
+    private static let baseSegments = Route.base.split(separator: "/").count
     private static let traceField = HTTPField.Name(RequestTrace.header)
     private static let traceStateField = HTTPField.Name("tracestate")
     private static let keyField = HTTPField.Name("Idempotency-Key")
@@ -130,7 +131,7 @@ struct APIResponder {
         let isExempt =
             route.isPublic
             ? route.template.hasSuffix("/livez") || route.template.hasSuffix("/readyz")
-            : principal.subject.hasPrefix("apps:")
+            : principal.isApplications
         if !isExempt, let wait = limiter.take(route.isPublic ? address : .subject(principal.subject)) {
             throw Problem.rateLimited(retryAfter: wait)
         }
@@ -148,6 +149,8 @@ struct APIResponder {
         let query = try route.values(of: admitted.target.query)
         let key = try RequestHeaders.idempotencyKey(route.isKeyed ? headers.value(Self.keyField) : nil)
         let (body, hash) = try await body(request, route, channel)
+        let pass = try await enter(admitted)
+        defer { pass?.end() }
         let principal = try await services.revokingDeletedAgent(admitted.principal)
         let asked = APIRequest(
             method: route.method, path: String(path(request)), parameters: admitted.parameters, query: query,
@@ -168,6 +171,14 @@ struct APIResponder {
             answer = try await services.positions.answer(asked, by: route, after: position, services)
         }
         return try asked.applyingReadConditions(to: answer, of: route)
+    }
+
+    /// Waits for the request's turn. Its body has been read, so a slow client does not count as load.
+    private func enter(_ admitted: Admitted) async throws -> AdmissionGate.Pass? {
+        let path = Array(admitted.target.path.dropFirst(Self.baseSegments))
+        guard let kind = RequestClass(method: admitted.route.method, path: path) else { return nil }
+        // The applications have already accepted their work, such as a call that rings.
+        return try await services.admission.enter(admitted.principal.isApplications ? .ongoing : kind)
     }
 
     private func authorize(_ route: Route, header: String?) async throws -> Principal {

@@ -108,10 +108,14 @@ public struct APIServer: Service {
             tokens: tokens,
             version: settings.version,
             zones: settings.zones, journeyAge: settings.journeyAge,
-            positions: WritePositions(timeout: settings.positionTimeout), started: system.node.world.clock.now,
+            positions: WritePositions(timeout: settings.positionTimeout),
+            admission: AdmissionGate(capacity: settings.policy.concurrentRequests),
+            started: system.node.world.clock.now,
             feeds: EventFeeds(), logger: logger,
             document: ConstantBody(OpenAPIDocument.make(routes, version: settings.version).encoded))
     }
+
+    package var admission: AdmissionGate { services.admission }
 
     /// Serves until a graceful shutdown or cancellation.
     /// - Throws: if the address cannot be bound.

@@ -20,6 +20,7 @@ struct APIServices: Sendable {
     let journeyAge: TimeSpan
     let accesses = AccessLog()
     let positions: WritePositions
+    let admission: AdmissionGate
     let requests = RequestMetrics()
     let centreMetrics = CentreMetrics()
     let started: Instant

@@ -31,6 +31,9 @@ struct Principal: Sendable {
         return copy
     }
 
+    /// Whether the applications act here for a channel or for themselves, and not for a user.
+    var isApplications: Bool { subject.hasPrefix("apps:") }
+
     /// Whether agent is the principal's only role.
     var isOnlyAgent: Bool { roles == [.agent] }
 

@@ -12,6 +12,11 @@ extension Problem {
         return problem
     }
 
+    init(_ refusal: AdmissionGate.Refusal) {
+        self.init(.overloaded, refusal.detail)
+        headers = [("Retry-After", "\(refusal.retryAfterSeconds)")]
+    }
+
     init(_ failure: BodyReader.Failure, limit: Int) {
         switch failure {
         case .tooLarge: self = .tooLarge(limit)

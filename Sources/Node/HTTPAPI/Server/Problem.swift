@@ -172,6 +172,7 @@ extension Problem {
     init(any error: any Error) {
         switch error {
         case let problem as Problem: self = problem
+        case let refusal as AdmissionGate.Refusal: self = Problem(refusal)
         case let error as CallError: self = Problem(error)
         case let error as FormatUnavailable:
             self = .floorTooLow(error.current, for: "this request", requiring: error.required)

@@ -9,6 +9,7 @@ import NIOCore
 package final class Call {
     /// The most bytes of a JSON body.
     package static let jsonLimit = 256 << 10
+    private static let slowBody = TimeAmount.seconds(1)
 
     package let services: Services
     package let request: Request
@@ -24,6 +25,7 @@ package final class Call {
     var pathParameters: [String: String] = [:]
     /// The query parameters that the route declares, after validation.
     package private(set) var query: [String: String] = [:]
+    var pass: AdmissionGate.Pass?
     private let channel: any Channel
     private var isCounted = false
 
@@ -72,6 +74,8 @@ package final class Call {
 
     /// Reads the whole body, and decompresses it if it is gzipped.
     package func bytes(limit: Int) async throws -> [UInt8] {
+        let timer = watchForSlowBody()
+        defer { timer?.cancel() }
         do {
             return try await BodyReader.read(request.body, headers: request.headers, limit: limit, on: channel)
         } catch let failure as BodyReader.Failure {
@@ -84,6 +88,8 @@ package final class Call {
         guard request.headers[.contentEncoding] == nil else {
             throw Problem(415, "unsupported-media-type", "The body is compressed", "Send this body uncompressed.")
         }
+        let timer = watchForSlowBody()
+        defer { timer?.cancel() }
         var remaining = limit
         do { try BodyReader.begin(headers: request.headers, limit: limit, on: channel) } catch {
             throw Problem(error, limit: limit)
@@ -93,6 +99,14 @@ package final class Call {
             guard remaining >= 0 else { throw Problem(.tooLarge, limit: limit) }
             try await receive(Array(buffer: piece))
         }
+    }
+
+    /// Stops counting the request as load if its client is slow, so that stalled uploads cannot keep new work out.
+    private func watchForSlowBody() -> Scheduled<Void>? {
+        guard let pass, request.headers.contains(.contentLength) || request.headers.contains(.transferEncoding) else {
+            return nil
+        }
+        return channel.eventLoop.scheduleTask(in: Self.slowBody) { pass.end() }
     }
 
     package func json(limit: Int = jsonLimit) async throws -> JSONValue {

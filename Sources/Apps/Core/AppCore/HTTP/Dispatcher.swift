@@ -88,7 +88,8 @@ package struct Dispatcher: HTTPResponder {
             try call.applyRateLimit()
             return try await site.respond(to: call.request, context: context)
         }
-        let matches = table.matches(path.dropFirst(TandemClient.basePath.count))
+        let segments = RouteTable.segments(of: path.dropFirst(TandemClient.basePath.count))
+        let matches = table.matches(segments)
         if call.request.head.isPreflight, !matches.contains(where: \.route.security.isCrossOrigin) {
             guard services.policy.allowsOrigin(of: call.request.head) else {
                 throw Problem(
@@ -99,7 +100,7 @@ package struct Dispatcher: HTTPResponder {
         }
         guard !matches.isEmpty else {
             label = "forwarded"
-            return try await Forwarder.forward(call)
+            return try await call.admitted(at: segments) { try await Forwarder.forward(call) }
         }
         if matches.contains(where: \.route.security.isCrossOrigin) {
             // The route itself checks the origin. Any site may read the response, so that it can show why it was
@@ -120,7 +121,9 @@ package struct Dispatcher: HTTPResponder {
         call.pathParameters = parameters
         // These return tokens even to a GET.
         if route.followsOwnStandard || route.security.isCrossOrigin { call.mayReturnSecrets = true }
-        let response = try await PendingReloads.completing { try await route.handle(call) }
+        let response = try await call.admitted(at: segments) {
+            try await PendingReloads.completing { try await route.handle(call) }
+        }
         return method == .get ? try call.applyingReadConditions(to: response) : response
     }
 

@@ -12,9 +12,12 @@ struct RouteTable: Sendable {
     }
 
     /// Returns the routes of all methods at this path, in the order of their registration.
-    func matches(_ path: Substring) -> [(route: Route, parameters: [String: String])] {
-        let segments = path.split(separator: "/", omittingEmptySubsequences: false).dropFirst().map(Self.decoded)
-        return tree.matches(segments).map { (routes[$0], tree.arguments(ofTemplate: $0, in: segments)) }
+    func matches(_ segments: [String]) -> [(route: Route, parameters: [String: String])] {
+        tree.matches(segments).map { (routes[$0], tree.arguments(ofTemplate: $0, in: segments)) }
+    }
+
+    static func segments(of path: Substring) -> [String] {
+        path.split(separator: "/", omittingEmptySubsequences: false).dropFirst().map(decoded)
     }
 
     /// Literals and parameters are identifiers, so any other segment stays as it came.

@@ -138,6 +138,7 @@ package struct AppInstance: Service {
                 await services.hub.followConversations(services.cluster.client(forChannel: "events"), services.failures)
             },
         ]
+        services.health.register(.overload(of: services.admission))
         BacklogChecks(registry, services).register()
         return registry
     }

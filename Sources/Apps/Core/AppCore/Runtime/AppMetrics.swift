@@ -21,6 +21,7 @@ package final class AppMetrics: Sendable {
     func text(_ services: Services) async -> String {
         var text = PrometheusText()
         requests.write(prefix: "tandem_apps", into: &text)
+        services.admission.write(prefix: "tandem_apps", into: &text)
         ProcessMetrics.write(into: &text)
         text.family("tandem_apps_websockets", .gauge, "Open WebSockets by path.")
         for (path, count) in sockets.withLock({ $0 }).sorted(by: { $0.key < $1.key }) {

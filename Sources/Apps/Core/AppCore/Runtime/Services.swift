@@ -31,6 +31,7 @@ package final class Services: Sendable {
     let organizationZone = OrganizationZone()
     let policy: APIPolicy
     let limiter: ClientLimiter
+    let admission: AdmissionGate
     /// Set once, after all features are installed.
     let batchKinds = Mutex<[any BatchKind]>([])
     let features: [any Feature.Type]
@@ -50,6 +51,7 @@ package final class Services: Sendable {
         self.permissions = permissions
         policy = settings.api.policy
         limiter = ClientLimiter(policy)
+        admission = AdmissionGate(capacity: policy.concurrentRequests)
         clock = AppClock()
         // The test clock moves the nodes and this instance at different moments.
         nodeClocks = NodeClocks(
