@@ -1,9 +1,10 @@
 /// What code may not contain.
 enum CodeRules {
     static let lineLimit = 400
-    /// A generated file, and two scripts that were written when the limit applied only to Swift.
+    /// Generated files, and two scripts that were written when the limit applied only to Swift.
     private static let longFiles: Set<String> = [
-        "web/src/shared/api/generated.ts", "docs/models/offer-model.py", "Benchmarks/bench-failover",
+        "web/src/shared/api/generated.ts", "Tests/Cluster/RoutingTests/GoldenBytes+Conversation.swift",
+        "docs/models/offer-model.py", "Benchmarks/bench-failover",
     ]
     /// A proof stands at most so many lines above what it proves.
     private static let proofDistance = 12
