@@ -81,7 +81,8 @@ final class NodePool: Sendable {
             return true
         }
         guard isDue else { return }
-        Task {
+        // Detached, so that it does not yield like the request that caused it.
+        Task.detached { [self] in
             let status = try? await clients[node].send("GET", "/readyz").status
             let health: Health = status.map { $0 == 200 ? .ready : .notReady } ?? .unreachable
             nodes.withLock { $0[node] = Node(health: health, probedAt: .now) }

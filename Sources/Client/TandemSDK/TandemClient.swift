@@ -90,7 +90,8 @@ public struct TandemClient: Sendable {
                     }
                     nodes.probe(node)
                 } catch APIClientError.notReachable(let reason) {
-                    nodes.avoid(node)
+                    // A request that yields can wait in vain for a connection to a node that is only busy.
+                    if APIClient.yieldTime > .zero { nodes.probe(node) } else { nodes.avoid(node) }
                     notExecuted = .failure(.unavailable(reason))
                 } catch let error as APIClientError {
                     guard error.isOfConnection || error == .timedOut else {
