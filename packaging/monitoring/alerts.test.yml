@@ -134,14 +134,15 @@ tests:
 
   - interval: 1m
     input_series:
-      - {series: 'tandem_history_held_messages{instance="a"}', values: 0x20 1x60}
+      - {series: 'tandem_history_held_messages{instance="a"}', values: 3x80}
+      - {series: 'tandem_history_unreadable_entities{instance="a"}', values: 0x20 1x60}
     alert_rule_test:
       - {alertname: TandemHistoryNotLoading, eval_time: 20m, exp_alerts: []}
       - alertname: TandemHistoryNotLoading
         eval_time: 45m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: "a cannot load an ended conversation. Check its disk."}
+            exp_annotations: {summary: "a cannot load a conversation or customer. Check its disk."}
 
   - interval: 1m
     input_series:

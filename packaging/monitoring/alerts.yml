@@ -88,11 +88,11 @@ groups:
           summary: "{{ $labels.instance }} refuses calls because it is overloaded. Add nodes."
 
       - alert: TandemHistoryNotLoading
-        expr: tandem_history_held_messages > 0
+        expr: tandem_history_unreadable_entities > 0 or tandem_history_held_messages > 100
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} cannot load an ended conversation. Check its disk."
+          summary: "{{ $labels.instance }} cannot load a conversation or customer. Check its disk."
 
       - alert: TandemClockOffset
         expr: abs(tandem_clock_offset_seconds) > 0.25 or abs(tandem_wall_clock_offset_seconds) > 1

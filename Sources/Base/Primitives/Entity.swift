@@ -228,6 +228,11 @@ public protocol Entity: Sendable {
     /// Nil until it has ended. Only a kind that ``passivates`` may have one, and is then listed under
     /// ``IndexTerm/ended``.
     var lifetime: Lifetime? { get }
+    /// Whether an entity moves to disk once it has not changed for a while. The kind must passivate, have no
+    /// ``sortValues``, and need no soft messages.
+    static var evictsWhenIdle: Bool { get }
+    /// The ``Lifetime/dependencies`` of an idle entity on disk, or nil while it must stay in memory.
+    var idleDependencies: [EntityID]? { get }
     init(key: String)
     static func freshSoft() -> Soft
 
@@ -281,6 +286,8 @@ extension Entity {
     public static var hasPacedTimers: Bool { false }
     public var largeState: LargeState? { nil }
     public var lifetime: Lifetime? { nil }
+    public static var evictsWhenIdle: Bool { false }
+    public var idleDependencies: [EntityID]? { nil }
     /// Short enough that a person who watches the events notices no delay.
     public static var batchDelay: TimeSpan { .milliseconds(20) }
 }

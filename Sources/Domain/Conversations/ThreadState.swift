@@ -10,6 +10,7 @@ public struct ThreadState: Entity, Equatable {
 
     public static var kind: EntityKind { .thread }
     public static var passivates: Bool { true }
+    public static var evictsWhenIdle: Bool { true }
     public static var dueCommand: ThreadCommand { .current }
     public static func recoveredCommand(_ shard: ShardID) -> ThreadCommand { .recovered(shard) }
     public static func freshSoft() -> Soft { Soft() }
@@ -23,6 +24,7 @@ public struct ThreadState: Entity, Equatable {
 
     public func nextDue(soft: Soft) -> Instant? { nil }
     public var isGone: Bool { conversation == nil }
+    public var idleDependencies: [EntityID]? { conversation.map { [$0.entity] } }
 
     public func decide(
         _ command: ThreadCommand, soft: inout Soft, in context: inout DecisionContext

@@ -10,6 +10,7 @@ public struct CustomerState: Entity, Equatable {
 
     public static var kind: EntityKind { .customer }
     public static var passivates: Bool { true }
+    public static var evictsWhenIdle: Bool { true }
     /// Journey events matter mainly to the next conversation, so they can wait for a batch. A read in the meantime
     /// still sees them.
     public static var batchDelay: TimeSpan { .milliseconds(500) }
@@ -42,6 +43,13 @@ public struct CustomerState: Entity, Equatable {
     public var indexTerms: [IndexTerm] {
         guard profile.legalHold != nil else { return [] }
         return primary == nil && merged.isEmpty ? [.legalHold] : [.legalHold, .sharedLegalHold]
+    }
+
+    /// A customer with an open conversation is in use, and retention reads a held one often.
+    public var idleDependencies: [EntityID]? {
+        guard history.open.isEmpty, profile.legalHold == nil else { return nil }
+        let related: [CustomerID] = merged + [primary].compactMap(\.self)
+        return identifiers.map(\.entity) + related.map(\.entity)
     }
 
     public func decide(

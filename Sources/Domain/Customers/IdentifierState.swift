@@ -10,6 +10,7 @@ public struct IdentifierState: Entity, Equatable {
 
     public static var kind: EntityKind { .identifier }
     public static var passivates: Bool { true }
+    public static var evictsWhenIdle: Bool { true }
     public static var dueCommand: IdentifierCommand { .holders }
     public static func recoveredCommand(_ shard: ShardID) -> IdentifierCommand { .recovered(shard) }
     public static func freshSoft() -> Soft { Soft() }
@@ -31,6 +32,7 @@ public struct IdentifierState: Entity, Equatable {
     public func nextDue(soft: Soft) -> Instant? { nil }
     /// An unused entry must be deleted, because its key alone is personal data.
     public var isGone: Bool { holders.isEmpty && mentions.isEmpty }
+    public var idleDependencies: [EntityID]? { holders.map(\.entity) + mentions.map(\.entity) }
 
     public func decide(
         _ command: IdentifierCommand, soft: inout Soft, in context: inout DecisionContext

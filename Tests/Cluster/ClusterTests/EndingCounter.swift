@@ -1,6 +1,6 @@
 import Primitives
 
-/// A ``Counter`` that can be evicted: it has ended while its last number is 100.
+/// A ``Counter`` that can be evicted: it has ended while its last number is 100, and can be idle while its first is 200.
 struct EndingCounter: Entity {
     typealias Command = CounterCommand
     typealias Event = CounterEvent
@@ -8,9 +8,15 @@ struct EndingCounter: Entity {
 
     static var kind: EntityKind { Counter.kind }
     static var passivates: Bool { true }
+    static var evictsWhenIdle: Bool { true }
     static var dueCommand: CounterCommand { .due }
     static func freshSoft() -> Soft { Soft() }
     static func recoveredCommand(_ shard: ShardID) -> CounterCommand { .recovered(shard) }
+
+    /// As the last number, it sets a timer of 100 s, which adds 0.
+    static let alarm: UInt64 = 7
+    /// Enough keys to cover both shards of a test cluster.
+    private static let dependencies = (0..<16).map { EntityID(.queue, "k\($0)") }
 
     private var counter: Counter
     private var changed = Instant.zero
@@ -20,11 +26,12 @@ struct EndingCounter: Entity {
     var indexTerms: [IndexTerm] { [lifetime == nil ? .open : .ended] }
     var lifetime: Lifetime? {
         guard counter.taken.last == 100 else { return nil }
-        // Enough keys to cover both shards of a test cluster.
-        return Lifetime(created: .zero, ended: changed, dependencies: (0..<16).map { EntityID(.queue, "k\($0)") })
+        return Lifetime(created: .zero, ended: changed, dependencies: Self.dependencies)
     }
 
-    func nextDue(soft: Soft) -> Instant? { nil }
+    var idleDependencies: [EntityID]? { counter.taken.first == 200 ? Self.dependencies : nil }
+
+    func nextDue(soft: Soft) -> Instant? { counter.taken.last == Self.alarm ? changed + .seconds(100) : nil }
 
     func decide(_ command: CounterCommand, soft: inout Soft, in context: inout DecisionContext) -> Decision<Self> {
         var unused = Counter.Soft()

@@ -7,12 +7,12 @@ import Testing
 
 /// Ended entities on disk. The simulator adds replication, crashes and shard moves.
 @Suite struct EvictionTests {
-    private let n1 = NodeID("n1")
-    private let shard = ShardID(0)
-    private let snapshotStorage = DiskSnapshotStorage()
-    private let cluster: TestCluster
-    private let ended: EntityID
-    private let other: EntityID
+    let n1 = NodeID("n1")
+    let shard = ShardID(0)
+    let snapshotStorage = DiskSnapshotStorage()
+    let cluster: TestCluster
+    let ended: EntityID
+    let other: EntityID
 
     init() {
         cluster = Self.cluster(snapshotStorage, format: .newest)
@@ -20,7 +20,7 @@ import Testing
         cluster.call(.add(100), ended)
     }
 
-    private static func cluster(_ snapshotStorage: DiskSnapshotStorage, format: FormatVersion) -> TestCluster {
+    static func cluster(_ snapshotStorage: DiskSnapshotStorage, format: FormatVersion) -> TestCluster {
         TestCluster(nodes: 2, shardCount: 2, format: format, snapshotStorage: snapshotStorage) { settings in
             settings.table = MethodTable()
             settings.table.register(EndingCounter.self)
@@ -30,17 +30,17 @@ import Testing
         }
     }
 
-    private func pass(seconds: Int) {
+    func pass(seconds: Int) {
         for _ in 0..<seconds {
             cluster.world.advance(.seconds(1))
             cluster.settle()
         }
     }
 
-    private func isEvicted(in cluster: TestCluster) -> Bool {
+    func isEvicted(_ entity: EntityID, in cluster: TestCluster) -> Bool {
         let result = Mutex(false)
         cluster.node(n1).inspect(shard, since: nil) { inspection in
-            result.withLock { $0 = inspection.evictionKey(of: ended) != nil && inspection.entities[ended] == nil }
+            result.withLock { $0 = inspection.evictionKey(of: entity) != nil && inspection.entities[entity] == nil }
         }
         return result.withLock { $0 }
     }
@@ -48,22 +48,22 @@ import Testing
     /// Returns the file to which the ended counter was evicted.
     @discardableResult private func evict() throws -> URL {
         pass(seconds: 3)
-        try #require(isEvicted(in: cluster))
+        try #require(isEvicted(ended, in: cluster))
         return URL(filePath: "\(snapshotStorage.path)/\(try #require(try snapshotStorage.flush().last).path(in: 0))")
     }
 
-    private func numbers(of entity: EntityID) -> [UInt64]? {
+    func numbers(of entity: EntityID) -> [UInt64]? {
         if case .view(let numbers, _, _) = cluster.call(.view, entity).reply { numbers } else { nil }
     }
 
-    private func list(_ query: IndexQuery) -> [String]? {
+    func list(_ query: IndexQuery) -> [String]? {
         let answer = Answer()
         cluster.node(n1).submitList(.queue, after: "", .init(limit: 9, query: query), on: shard) { answer.take($0) }
         guard case .success(.typed(let list)) = answer.results.first else { return nil }
         return (list as? KeyList)?.keys
     }
 
-    private func restartFromSnapshot() {
+    func restartFromSnapshot() {
         cluster.log(n1).askForState(of: shard)
         cluster.settle()
         cluster.log(n1).cut(shard)
@@ -75,7 +75,7 @@ import Testing
     @Test func `an evicted entity is read and listed without a log record`() throws {
         cluster.call(.add(1), other)
         pass(seconds: 1)
-        #expect(!isEvicted(in: cluster))
+        #expect(!isEvicted(ended, in: cluster))
         pass(seconds: 2)
         #expect(numbers(of: ended) == [100], "before its part is written")
         try evict()
@@ -84,14 +84,14 @@ import Testing
         #expect(numbers(of: ended) == [100])
         #expect(list(IndexQuery(.ended)) == [ended.key] && list(IndexQuery(.open)) == [other.key])
         #expect(list(IndexQuery()) == [ended.key, other.key].sorted())
-        #expect(cluster.log(n1).records(of: shard) == records && isEvicted(in: cluster))
+        #expect(cluster.log(n1).records(of: shard) == records && isEvicted(ended, in: cluster))
     }
 
     @Test func `nothing is evicted at format 23`() {
         let old = Self.cluster(snapshotStorage, format: .v23)
         old.call(.add(100), ended)
         old.settleAfterLosses()
-        #expect(!isEvicted(in: old))
+        #expect(!isEvicted(ended, in: old))
     }
 
     @Test func `a change takes effect once, and its replay needs no file`() throws {

@@ -10,6 +10,27 @@ import Testing
         return Stub(id, lifetime: lifetime, terms: terms, key: Array(repeating: 7, count: keySize))
     }
 
+    @Test func `idle stubs keep their timers, never expire, and need format 25`() throws {
+        let ids = ["a", "b", "c"].map { EntityID(.customer, $0) }
+        let ended = EntityID(.conversation, "a")
+        var table = StubTable()
+        table.insert(try #require(stub(ended)))
+        for (id, due) in zip(ids, [time(20), nil, time(10)]) {
+            let idle = try #require(Stub(idle: id, due: due, terms: [IndexTerm(id.key)], key: [1, 2, 3]))
+            #expect(idle.requiredFormat == .v25)
+            table.insert(idle)
+        }
+        table = try StubTable(decoding: table.encoded)
+        #expect(table.entities(endedBefore: .distantFuture, limit: 9) == [ended])
+        #expect(table.entities(dueBy: time(19), limit: 9, except: []) == [ids[2]])
+        #expect(table.entities(dueBy: time(20), limit: 9, except: [ids[2]]) == [ids[0]])
+        #expect(table.idleEntities(throughEntry: 0, limit: 9, except: []) == ids)
+        for id in ids {
+            let query = IndexQuery(IndexTerm(id.key))
+            #expect(table.entities(matching: query, after: EntityID(.customer, ""), limit: 9) == [id])
+        }
+    }
+
     @Test(arguments: 1...3 as ClosedRange<UInt64>)
     func `lookups and queries agree with a dictionary, before and after decoding`(seed: UInt64) throws {
         var random = SeededRandom(seed: seed)
@@ -21,7 +42,7 @@ import Testing
             let (id, terms, created) = (anyID(), anyTerms() + [.ended], random.pick(0...100))
             #expect(table.remove(id) == model.removeValue(forKey: id)?.stub)
             // Long keys make for many pages.
-            let new = try #require(stub(id, terms, at: created, keySize: 200))
+            let new = try #require(stub(id, terms, at: created, keySize: 63))
             table.insert(new)
             model[id] = (new, terms, created)
             if step % 500 == 0 { table = try StubTable(decoding: table.encoded) }

@@ -137,7 +137,10 @@ public struct CustomerResolver {
     }
 
     private func lookUpLocally(_ identifier: CustomerIdentifier) async throws -> Identification? {
-        let holders = await system.node.replica(of: identifier.entity, as: IdentifierState.self)?.holders ?? []
+        guard let holders = await system.node.replica(of: identifier.entity, as: IdentifierState.self)?.holders else {
+            // An evicted identifier is not a miss. Its leader loads it.
+            return await system.node.replicaHas(identifier.entity) ? try await lookUp([identifier]) : nil
+        }
         return try await identification(of: holders, allowsStale: true)
     }
 

@@ -106,6 +106,7 @@ struct Counted<E: Entity>: Entity {
     static var kind: EntityKind { E.kind }
     static var isLogged: Bool { E.isLogged }
     static var passivates: Bool { E.passivates }
+    static var evictsWhenIdle: Bool { E.evictsWhenIdle }
     static var hasPacedTimers: Bool { E.hasPacedTimers }
     static var batchDelay: TimeSpan { E.batchDelay }
     static var dueCommand: Command { E.dueCommand }
@@ -119,6 +120,7 @@ struct Counted<E: Entity>: Entity {
     var sortValues: [Int64] { state.sortValues }
     var largeState: LargeState? { state.largeState }
     var lifetime: Lifetime? { state.lifetime }
+    var idleDependencies: [EntityID]? { state.idleDependencies }
 
     init(key: String) { self.init(key, E(key: key)) }
 

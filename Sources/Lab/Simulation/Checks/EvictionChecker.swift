@@ -2,7 +2,7 @@ internal import Cluster
 internal import Primitives
 internal import Routing
 
-/// Checks that every replica can read every conversation and work item, evicted or not, as its logged events left it.
+/// Checks that every replica can read every entity that can be evicted, on disk or not, as its logged events left it.
 ///
 /// Proof for `@unchecked Sendable`: used on the simulator's one thread.
 final class EvictionChecker: @unchecked Sendable {
@@ -19,6 +19,9 @@ final class EvictionChecker: @unchecked Sendable {
                 do {
                     try checker.check(ConversationState.self, of: shard, in: cluster)
                     try checker.check(WorkItemState.self, of: shard, in: cluster)
+                    try checker.check(CustomerState.self, of: shard, in: cluster)
+                    try checker.check(IdentifierState.self, of: shard, in: cluster)
+                    try checker.check(ThreadState.self, of: shard, in: cluster)
                 } catch { return "history: shard \(shard): \(error)" }
             }
             world.run(until: world.now + .seconds(5)) { checker.unanswered == 0 }
@@ -35,7 +38,7 @@ final class EvictionChecker: @unchecked Sendable {
             entity.encodeState(into: &writer)
             for node in replicas {
                 unanswered += 1
-                node.localState(of: id) { [self, expected = writer.bytes] state in
+                node.localState(of: id) { [self, expected = entity.isGone ? nil : writer.bytes] state in
                     unanswered -= 1
                     guard state != expected else { return }
                     let problem = state == nil ? "is unavailable" : "differs from its events"

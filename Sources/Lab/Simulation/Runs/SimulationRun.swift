@@ -149,7 +149,7 @@ public struct SimulationRun {
         nemesis = Nemesis(powers, of: self.cluster, self.centre, registers, only: settings.strikes)
     }
 
-    /// Four seeds in five evict a conversation within seconds of its end, while messages for it are still in flight.
+    /// Four seeds in five evict ended and idle entities within seconds, while messages for them are still in flight.
     private static func historySettings(seed: UInt64) -> HistorySettings {
         var history = HistorySettings()
         history.evictAfter = .seconds([600, 0, 1, 0, 6][Int(seed % 5)])

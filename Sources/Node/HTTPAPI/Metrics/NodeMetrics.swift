@@ -53,11 +53,20 @@ package enum NodeMetrics {
             "tandem_history_conversations", .gauge, "Ended conversations that the node's replicas have evicted.",
             Double(history.evicted))
         text.single(
-            "tandem_history_index_bytes", .gauge, "Memory of the index of evicted conversations.",
+            "tandem_history_idle_entities", .gauge,
+            "Idle customers, identifiers and threads that the node's replicas have evicted.", Double(history.idle))
+        text.single(
+            "tandem_history_idle_bytes", .gauge, "Size of the archive of idle entities, with its unused entries.",
+            Double(history.idleBytes))
+        text.single(
+            "tandem_history_index_bytes", .gauge, "Memory of the index of evicted entities.",
             Double(history.indexBytes))
         text.single(
-            "tandem_history_held_messages", .gauge, "Messages that wait for an evicted conversation to be loaded.",
+            "tandem_history_held_messages", .gauge, "Messages that wait for an evicted entity to be loaded.",
             Double(history.heldMessages))
+        text.single(
+            "tandem_history_unreadable_entities", .gauge, "Evicted entities that no replica could read recently.",
+            Double(history.unreadable))
     }
 
     private static func log(_ log: LogFigures, into text: inout PrometheusText) {

@@ -148,7 +148,9 @@ enum RetentionRoutes {
                 setting: "data.conversationDays"),
             item("journeys", bytes: figures.archiveBytes, periods.journeys, setting: "data.journeyDays"),
             item("feed", bytes: figures.feedBytes, settings.feedRetention, setting: "data.feedDays"),
-            item("customers", count: count(.customer), bytes: bytes(.customer, .identifier, .keys, .thread)),
+            item(
+                "customers", count: figures.idle[.customer, default: 0] + count(.customer),
+                bytes: figures.idleBytes + bytes(.customer, .identifier, .keys, .thread)),
             item("held", bytes: figures.preservedBytes),
         ]
         return page(items, next: nil, services)

@@ -110,7 +110,7 @@ extension NodeConfiguration {
             section.field("evictAfterSeconds") == nil
             ? 600
             : section.number(
-                "evictAfterSeconds", in: 0...86_400, "seconds for which ended conversations stay in memory")
+                "evictAfterSeconds", in: 0...86_400, "seconds for which unused data stays in memory")
         let interval =
             section.field("commitIntervalMilliseconds") == nil
             ? 8 : section.number("commitIntervalMilliseconds", in: 0...10, "milliseconds for which a busy node batches")

@@ -58,7 +58,7 @@ public struct NodeConfiguration: Sendable, Equatable {
         public var wholeJourneyAge: TimeSpan { journeyBytes > 1 << 40 ? journeyAge : .zero }
         /// How long the event feed retains events. `feedDays` in the file, default 7.
         public var feedAge = TimeSpan.seconds(7 * 86_400)
-        /// How long an ended conversation stays in memory. `evictAfterSeconds` in the file, default 600.
+        /// How long ended conversations and idle customers stay in memory. `evictAfterSeconds`, default 600.
         public var evictAfter: TimeSpan
         /// How long an ended conversation is kept. `conversationDays` in the file; by default, for ever.
         public var conversationAge: TimeSpan?

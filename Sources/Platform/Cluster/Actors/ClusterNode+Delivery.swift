@@ -49,6 +49,16 @@ extension ClusterNode {
         }
     }
 
+    /// Like ``confirm(_:_:)``, but also waits until the received messages have taken effect. It leaves out those for
+    /// unreadable entities, so that one damaged file does not fail every list.
+    func confirmDelivered(_ id: ShardID, _ complete: @escaping @Sendable (StreamProgress?) -> Void) {
+        guard let shard = shard(id) else { return complete(nil) }
+        confirm(id) { progress in
+            guard let progress else { return complete(nil) }
+            shard.enter { $0.awaitHeldMessages(skipsUnreadable: true) { complete($0 ? progress : nil) } }
+        }
+    }
+
     /// Completes with a shard's stream progress once a majority has confirmed that this node leads it, as for any read.
     /// Otherwise completes with nil.
     func confirm(_ id: ShardID, _ complete: @escaping @Sendable (StreamProgress?) -> Void) {

@@ -86,9 +86,9 @@ extension ClusterNode {
         case .softReceipt(let numbers, let sender): respond(softReceipt(for: numbers, from: sender).encoded)
         case .feedHeads: localFeedHeads { respond($0.encoded) }
         case .feed(let query): serve(query) { respond($0.encoded) }
-        case .historyEntry(let shard, let entry): readHistory(entry, of: shard, respond)
+        case .historyEntry(let shard, let entry, let isIdle): readHistory(entry, isIdle: isIdle, of: shard, respond)
         case .progress(let shard):
-            confirm(shard) { progress in
+            confirmDelivered(shard) { progress in
                 var writer = ByteWriter()
                 writer.write(progress)
                 respond(writer.bytes)

@@ -3,11 +3,21 @@ public import Primitives
 extension ClusterNode {
     /// Reads an entity from this node's own replica, without contacting another node. The state is a few milliseconds
     /// old, or older if the replica lags. Use it only as a hint, where correctness does not depend on it.
-    /// - Returns: nil if this node has no replica, or the replica does not know the entity.
+    /// - Returns: nil if this node has no replica, or the entity is unknown or evicted.
     public func replica<E: Entity>(of entity: EntityID, as type: E.Type = E.self) async -> E? {
         guard let shard = shard(settings.map.shard(of: entity)) else { return nil }
         return await withCheckedContinuation { continuation in
             shard.enter { continuation.resume(returning: $0.committed(entity) as? E) }
+        }
+    }
+
+    /// Whether this node's own replica has an entity, in memory or on disk.
+    public func replicaHas(_ entity: EntityID) async -> Bool {
+        guard let shard = shard(settings.map.shard(of: entity)) else { return false }
+        return await withCheckedContinuation { continuation in
+            shard.enter {
+                continuation.resume(returning: $0.history.stubs[entity] != nil || $0.committed(entity) != nil)
+            }
         }
     }
 }

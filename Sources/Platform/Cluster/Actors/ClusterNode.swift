@@ -304,7 +304,7 @@ extension ClusterNode {
             let batch = EncodedBatch(shard: source, epoch: epoch, index: index, notices: notices)
             events.publish(batch, retained: retained) { peer, frame in _ = self.send(frame, to: peer, on: .bulk) }
         case .archive(let part): keep(part, of: source)
-        case .load(let entity, let entry, let key): load(entity, entry: entry, key: key, for: source)
+        case .load(let entity, let location): load(entity, at: location, for: source)
         case .moved(let entity): shard(source)?.enter { $0.input { $0.serveWaiting(for: entity, at: $1) } }
         case .continueSnapshot: reenter(to: source) { $0.continueSnapshot() }
         case .continueSnapshotLater:

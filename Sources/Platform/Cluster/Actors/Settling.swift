@@ -28,7 +28,9 @@ final class Settling: Sendable {
                 // Visit the other shards anyway, so that they record their stream ends now.
                 return look(at: shards.dropFirst()) { _ in complete(false) }
             }
-            look(at: shards.dropFirst(), complete)
+            shard.awaitHeldMessages(skipsUnreadable: false) { [self] areDelivered in
+                if areDelivered { look(at: shards.dropFirst(), complete) } else { complete(false) }
+            }
         }
     }
 }

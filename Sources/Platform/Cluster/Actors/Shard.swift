@@ -161,6 +161,9 @@ actor Shard {
 
     var history: ShardHistory { core?.state.history ?? ShardHistory() }
 
+    /// The entities that this replica has recently failed to load as the leader.
+    var unreadable: Set<EntityID> { core?.overlay.unreadable ?? [] }
+
     var feedHead: EventPosition.Place? { core?.feedHead }
 
     func lookUp(_ query: FeedQuery) -> ShardCore.FeedLookup {

@@ -29,8 +29,8 @@ enum NodeRequest: WireValue, Equatable {
     case feedHeads
     /// Records of one shard's feed: a ``FeedReply``. Format 24.
     case feed(FeedQuery)
-    /// The sealed state of an evicted entity, or no bytes if the node cannot read it. Format 24.
-    case historyEntry(ShardID, UInt32)
+    /// The sealed state of an evicted entity, or no bytes if the node cannot read it. Format 24, or 25 if it is idle.
+    case historyEntry(ShardID, UInt32, isIdle: Bool)
     /// Whether the soft messages with these numbers have arrived: a ``SoftReceipt``. Format 25.
     case softReceipt(Range<UInt64>, sender: NodeID)
 
@@ -72,9 +72,9 @@ enum NodeRequest: WireValue, Equatable {
             writer.require(.v24)
             writer.write(UInt8(31))
             writer.write(query)
-        case .historyEntry(let shard, let entry):
-            writer.require(.v24)
-            writer.write(UInt8(32))
+        case .historyEntry(let shard, let entry, let isIdle):
+            writer.require(isIdle ? .v25 : .v24)
+            writer.write(UInt8(isIdle ? 33 : 32))
             writer.write(shard.number)
             writer.write(entry)
         case .softReceipt(let numbers, let sender):
@@ -103,7 +103,8 @@ enum NodeRequest: WireValue, Equatable {
         case 16: self = .archivedByLeader(try reader.read())
         case 30: self = .feedHeads
         case 31: self = .feed(try reader.read())
-        case 32: self = .historyEntry(ShardID(try reader.read(UInt32.self)), try reader.read(UInt32.self))
+        case let tag where tag == 32 || tag == 33:
+            self = .historyEntry(ShardID(try reader.read(UInt32.self)), try reader.read(UInt32.self), isIdle: tag == 33)
         case 40:
             let (first, end) = (try reader.read(UInt64.self), try reader.read(UInt64.self))
             self = .softReceipt(first..<max(first, end), sender: NodeID(try reader.readString()))

@@ -7,12 +7,15 @@ extension ClusterNode {
     public func historyFigures() async -> HistoryFigures {
         var figures = HistoryFigures()
         for shard in shardsInOrder {
-            let history: ShardHistory = await withCheckedContinuation { continuation in
-                shard.enter { continuation.resume(returning: $0.history) }
+            let (history, unreadable): (ShardHistory, Int) = await withCheckedContinuation { continuation in
+                shard.enter { continuation.resume(returning: ($0.history, $0.unreadable.count)) }
             }
-            figures.evicted += history.stubs.count
+            figures.evicted += history.stubs.endedCount
+            figures.idle += history.stubs.idleCount
+            figures.idleBytes += history.idle.estimatedBytes(partBytes: settings.history.partBytes)
             figures.indexBytes += history.stubs.allocatedBytes
             figures.heldMessages += history.held.count
+            figures.unreadable += unreadable
         }
         return figures
     }
@@ -29,20 +32,22 @@ extension ClusterNode {
                 return complete(writer.bytes)
             }
             guard let stub = shard.history.stubs[entity] else { return complete(nil) }
-            fetch(stub.entry, of: shard.id, key: stub.key, from: [id], complete)
+            fetch(stub.location, of: shard.id, from: [id], complete)
         }
     }
 
-    func load(_ entity: EntityID, entry: UInt32, key: [UInt8], for source: ShardID) {
+    func load(_ entity: EntityID, at location: Stub.Location, for source: ShardID) {
         guard let shard = shard(source) else { return }
         let nodes = [id] + map.replicas(of: source).filter { $0 != id }
-        fetch(entry, of: source, key: key, from: nodes[...]) { state in
-            shard.enter { $0.input { $0.loaded(entity, entry: entry, state, at: $1) } }
+        fetch(location, of: source, from: nodes[...]) { state in
+            shard.enter { $0.input { $0.loaded(entity, from: location, state, at: $1) } }
         }
     }
 
     /// Completes with the sealed state of an archive entry, or with no bytes if this replica cannot read it.
-    func readHistory(_ entry: UInt32, of source: ShardID, _ complete: @escaping @Sendable ([UInt8]) -> Void) {
+    func readHistory(
+        _ entry: UInt32, isIdle: Bool, of source: ShardID, _ complete: @escaping @Sendable ([UInt8]) -> Void
+    ) {
         guard entry > 0, let shard = shard(source), let snapshotStorage = world.snapshotStorage else {
             return complete([])
         }
@@ -50,7 +55,10 @@ extension ClusterNode {
             complete(entries.first { $0.place.number == UInt64(entry) }?.content ?? [])
         }
         shard.enter { shard in
-            guard let part = shard.history.part(of: entry) else { return pick(from: shard.history.currentEntries) }
+            let archive = isIdle ? shard.history.idle : shard.history.ended
+            guard let part = archive.part(of: entry, in: isIdle ? .idle : .history) else {
+                return pick(from: archive.currentEntries)
+            }
             if let unwritten = shard.unwrittenPart(part) { return pick(from: unwritten.entries) }
             snapshotStorage.read { reader in
                 do throws(ArchiveError) {
@@ -68,16 +76,18 @@ extension ClusterNode {
 
     /// Asks the nodes in turn until one returns bytes that the key opens.
     private func fetch(
-        _ entry: UInt32, of shard: ShardID, key: [UInt8], from nodes: ArraySlice<NodeID>,
+        _ location: Stub.Location, of shard: ShardID, from nodes: ArraySlice<NodeID>,
         _ complete: @escaping @Sendable ([UInt8]?) -> Void
     ) {
         guard let node = nodes.first else { return complete(nil) }
-        ask(.historyEntry(shard, entry), of: node) { [weak self] answer in
+        ask(.historyEntry(shard, location.entry, isIdle: location.isIdle), of: node) { [weak self] answer in
             guard let self else { return }
-            if case .success(let sealed) = answer, !sealed.isEmpty, let state = world.sealer.open(sealed, with: key) {
+            if case .success(let sealed) = answer, !sealed.isEmpty,
+                let state = world.sealer.open(sealed, with: location.key)
+            {
                 return complete(state)
             }
-            fetch(entry, of: shard, key: key, from: nodes.dropFirst(), complete)
+            fetch(location, of: shard, from: nodes.dropFirst(), complete)
         }
     }
 }

@@ -2,7 +2,7 @@ internal import Primitives
 
 /// A change to a shard's history, as a log record carries it. A replica applies it without reading its disk.
 enum HistoryChange: WireValue, Equatable {  // wire: since=24
-    /// The entity leaves memory.
+    /// The entity leaves memory. An idle one that has a stub already gets this one instead.
     case evict(Stub, sealedState: [UInt8])  // wire: tag=1
     /// The entity returns to memory, and the key of its archive entry is dropped.
     case restore(EntityID, state: [UInt8])  // wire: tag=2

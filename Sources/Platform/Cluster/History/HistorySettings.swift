@@ -1,8 +1,8 @@
 public import Primitives
 
-/// When ended entities move to disk, and when they are deleted. The times of a shard's leader apply.
+/// When entities move to disk, and when ended ones are deleted. The times of a shard's leader apply.
 public struct HistorySettings: Sendable, Equatable {
-    /// How long an entity stays in memory after it has ended.
+    /// How long an entity stays in memory after it has ended, or has become idle.
     public var evictAfter = TimeSpan.seconds(600)
     /// How long after its end an entity is deleted. Nil keeps it for ever.
     public var retention: TimeSpan?

@@ -7,7 +7,7 @@ internal import Primitives
 /// follower does, and has nothing to undo when it is deposed.
 extension ShardCore {
     /// The limit of evictions and deletions in one tick.
-    private static let batch = (entities: 128, bytes: 256 << 10)
+    static let batch = (entities: 128, bytes: 256 << 10)
     /// A larger state stays in memory, so that eviction and restore always fit a log entry.
     private static let largestEvictedState = 768 << 10
 
@@ -17,6 +17,7 @@ extension ShardCore {
         guard let history = settings.history, overlay.moving.count < Self.batch.entities else { return }
         if history.evictAfter < ClusterNode.tick * Int64(Self.ticksBeforePassivation) { refreshIndexes() }
         evict(endedBy: clock + history.evictAfter * -1, at: clock)
+        tickIdle(period: history.evictAfter, at: clock)
         if !settings.needsRetentionPermit {
             deleteExpired(under: RetentionPermit(asOf: clock), at: clock)
         } else if let deletion = overlay.deletion, ticks <= deletion.until {
@@ -46,17 +47,21 @@ extension ShardCore {
         switch change {
         case .evict(let stub, _):
             let entity = stub.entity
+            // Compaction evicts an entity that is on disk already.
+            guard cells[entity] != nil else { break }
             // The state hash and a snapshot in progress follow only entities that are not passivated.
             _ = cell(entity)
             willChange(entity)
             stateHash.forget(entity)
             forget(entity)
+            overlay.idle.forget(entity)
         case .restore(let entity, let bytes):
             willChange(entity)
             guard let cell = settings.table.cell(for: entity, state: bytes) else {
                 preconditionFailure("shard \(settings.id): the committed state of \(entity) cannot be read")
             }
             wake(entity, as: cell)
+            arm(entity, cell)
         case .delete, .hold, .holdForDependents, .deliver: break
         }
         let partBytes = (settings.history ?? HistorySettings()).partBytes
@@ -90,12 +95,14 @@ extension ShardCore {
         var candidates: [ShardIndexes.Ending] = []
         _ = indexes.endings.first { ending in
             guard ending.time <= cutoff else { return true }
-            if isIdle(ending.entity) { candidates.append(ending) }
+            if indexes.stale[ending.entity] == nil, isAtRest(ending.entity) { candidates.append(ending) }
             return candidates.count == Self.batch.entities
         }
         var bytes = 0
         for ending in candidates where bytes < Self.batch.bytes {
-            guard let change = eviction(of: ending.entity) else {
+            guard let cell = cells[ending.entity]?.activated(ending.entity.key),
+                let change = eviction(of: ending.entity, cell)
+            else {
                 // It becomes a candidate again with its next change.
                 indexes.endings.remove(ending)
                 continue
@@ -105,25 +112,27 @@ extension ShardCore {
         }
     }
 
-    private func isIdle(_ entity: EntityID) -> Bool {
-        indexes.stale[entity] == nil && !overlay.moving.contains(entity) && !hasWaitingInput(entity)
-            && active(entity)?.isPassivatable != false
+    /// Whether nothing about the entity is uncommitted or waiting.
+    func isAtRest(_ entity: EntityID) -> Bool {
+        !overlay.moving.contains(entity) && !hasWaitingInput(entity) && active(entity)?.isPassivatable != false
     }
 
-    private func eviction(of entity: EntityID) -> HistoryChange? {
-        guard let resident = cells[entity] else { return nil }
-        let (cell, bytes) = (resident.activated(entity.key), resident.encoded)
-        let value = cell.committed
-        guard let lifetime = value.lifetime, cell.nextDue == nil, bytes.count <= Self.largestEvictedState else {
-            return nil
-        }
-        let terms =
-            value.indexTerms + lifetime.dependencies.map { IndexTerm.dependency(on: settings.map.shard(of: $0)) }
+    /// Returns nil if the entity must stay in memory.
+    func eviction(of entity: EntityID, _ cell: EntityCell) -> HistoryChange? {
+        let (value, bytes) = (cell.committed, cell.encoded)
+        let lifetime = value.lifetime
+        guard let dependencies = lifetime?.dependencies ?? value.idleDependencies,
+            lifetime == nil || cell.nextDue == nil, bytes.count <= Self.largestEvictedState
+        else { return nil }
+        let terms = value.indexTerms + dependencies.map { IndexTerm.dependency(on: settings.map.shard(of: $0)) }
         let key = settings.sealer.newShortKey()
-        guard let stub = Stub(entity, lifetime: lifetime, terms: terms, values: value.sortValues, key: key) else {
-            return nil
-        }
-        return .evict(stub, sealedState: settings.sealer.seal(bytes, with: key))
+        let stub: Stub? =
+            if let lifetime {
+                Stub(entity, lifetime: lifetime, terms: terms, values: value.sortValues, key: key)
+            } else {
+                Stub(idle: entity, due: cell.nextDue, terms: terms, key: key)
+            }
+        return stub.map { .evict($0, sealedState: settings.sealer.seal(bytes, with: key)) }
     }
 }
 

@@ -7,6 +7,8 @@ internal import Primitives
 extension ShardCore {
     /// Entities with held messages that one tick tries to load.
     private static let retriesPerTick = 64
+    /// Unreadable entities are loaded for their timers and for compaction only every 5 minutes.
+    private static let unreadableTicks = 1_200
 
     /// Whether input for the entity has to wait.
     func isOffline(_ entity: EntityID) -> Bool {
@@ -29,38 +31,55 @@ extension ShardCore {
     /// Starts to load an entity for which input waits, or decides that input if the entity is no longer on disk.
     func serveWaiting(for entity: EntityID, at clock: Instant) {
         guard isLeading, !overlay.moving.contains(entity), hasWaitingInput(entity) else { return }
-        if let stub = state.history.stubs[entity] {
-            guard loading.count < WaitingRequests.limit, loading.insert(entity).inserted else { return }
-            return effects.append(.load(entity, entry: stub.entry, key: stub.key))
-        }
+        if let stub = state.history.stubs[entity] { return load(stub) }
+        // A timer that came due on disk goes first, so that nobody reads expired data.
+        if let due = active(entity)?.nextDue, due <= now(clock), !areTimersPaused { fireTimer(of: entity, at: clock) }
         for message in overlay.held.byTarget[entity] ?? [] {
             var record = ShardRecord(time: now(clock))
             record.history = [.deliver(entity)]
             deliver(message, in: record)
+            // A list or an erasure may be waiting for it.
+            hurry()
         }
         for next in waiting.take(for: entity) {
             request(entity, next.input, key: next.key, slot: next.slot, trace: next.trace, at: clock)
         }
     }
 
+    func load(_ stub: Stub) {
+        guard loading.count < WaitingRequests.limit, loading.insert(stub.entity).inserted else { return }
+        effects.append(.load(stub.entity, stub.location))
+    }
+
     /// Takes the result of a load: the entity's state, or nil if no replica could read it.
-    func loaded(_ entity: EntityID, entry: UInt32, _ bytes: [UInt8]?, at clock: Instant) {
+    func loaded(_ entity: EntityID, from location: Stub.Location, _ bytes: [UInt8]?, at clock: Instant) {
         loading.remove(entity)
-        guard isLeading, !overlay.moving.contains(entity), state.history.stubs[entity]?.entry == entry else {
+        guard isLeading, !overlay.moving.contains(entity), let stub = state.history.stubs[entity],
+            stub.location == location
+        else {
             return serveWaiting(for: entity, at: clock)
         }
         guard let bytes, let copy = settings.table.cell(for: entity, state: bytes) else {
             for next in waiting.take(for: entity) { refuse(next.slot, .notExecuted(.unreadable)) }
+            overlay.unreadable.insert(entity)
             return
         }
-        guard overlay.held.byTarget[entity] == nil else { return append(.restore(entity, state: bytes), at: clock) }
+        overlay.unreadable.remove(entity)
+        guard overlay.held.byTarget[entity] == nil, stub.due > Stub.seconds(now(clock)) else {
+            return append(.restore(entity, state: bytes), at: clock)
+        }
         for next in waiting.take(for: entity) {
-            // An earlier one of these requests may have restored the entity.
-            let isCurrent = !overlay.moving.contains(entity) && cells[entity] == nil
+            // An earlier one of these requests may have restored the entity, or caused a message to it.
+            let isCurrent =
+                !overlay.moving.contains(entity) && cells[entity] == nil && overlay.held.byTarget[entity] == nil
             request(
                 entity, next.input, key: next.key, slot: next.slot, copy: isCurrent ? copy : nil, trace: next.trace,
                 at: clock)
         }
+        guard cells[entity] == nil else { return }
+        // A decision on the copy has set its timer, which the stub has already.
+        timers.set(entity, due: nil, isPaced: copy.kind.hasPacedTimers)
+        if !overlay.moving.contains(entity) { compact(stub, copy, at: clock) }
     }
 
     /// Fails the requests that have waited too long, and tries again to deliver held messages.
@@ -68,6 +87,7 @@ extension ShardCore {
         for next in waiting.take(waitingSince: ticks - WaitingRequests.timeoutTicks) {
             refuse(next.slot, .notExecuted(.expired))
         }
+        if ticks % Self.unreadableTicks == 0 { overlay.unreadable = [] }
         // Targets take turns, so that unreadable ones do not starve the others.
         let targets = overlay.held.byTarget.keys.sorted()
         for offset in 0..<min(targets.count, Self.retriesPerTick) {

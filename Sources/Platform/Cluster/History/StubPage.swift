@@ -7,6 +7,8 @@ struct StubPage {
     private(set) var bytes: [UInt8] = []
     private(set) var lastCreated: UInt32 = 0
     private(set) var firstEnded = UInt32.max
+    private(set) var firstDue = UInt32.max
+    private(set) var firstIdleEntry = UInt32.max
     /// For each column of sort values, the first value in ascending and in descending order.
     private(set) var extremes: [(lowest: Int64, highest: Int64)] = []
     /// A Bloom filter of the terms. The four bits of a term are in one word.
@@ -64,6 +66,8 @@ struct StubPage {
     private mutating func summarize(_ stub: Stub) {
         lastCreated = max(lastCreated, stub.created)
         firstEnded = min(firstEnded, stub.ended)
+        firstDue = min(firstDue, stub.due)
+        if stub.isIdle { firstIdleEntry = min(firstIdleEntry, stub.entry) }
         let descending = RowOrder(column: 0, isDescending: true)
         for column in 0..<stub.valueCount {
             let value = stub.value(in: column)

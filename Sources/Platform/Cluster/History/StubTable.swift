@@ -8,11 +8,14 @@ package struct StubTable {
     /// No page is empty.
     private var pages: [StubPage] = []
     package private(set) var count = 0
+    private(set) var idleCounts: [EntityKind: Int] = [:]
     /// The sum of the stubs' hashes.
     package private(set) var hash: UInt64 = 0
 
     package init() {}
 
+    var idleCount: Int { idleCounts.values.reduce(0, +) }
+    var endedCount: Int { count - idleCount }
     package var allocatedBytes: Int { pages.reduce(0) { $0 + $1.allocatedBytes } }
 
     package subscript(entity: EntityID) -> Stub? {
@@ -31,6 +34,7 @@ package struct StubTable {
             pages.replaceSubrange(index...index, with: pages[index].halves())
         }
         count += 1
+        if stub.isIdle { idleCounts[stub.kind, default: 0] += 1 }
         hash &+= Self.hash(of: stub)
     }
 
@@ -41,6 +45,7 @@ package struct StubTable {
         rest.removeSubrange(stub.range)
         pages.replaceSubrange(index...index, with: rest.isEmpty ? [] : [StubPage(rest)])
         count -= 1
+        if stub.isIdle { idleCounts[stub.kind, default: 0] -= 1 }
         hash &-= Self.hash(of: stub)
         return stub
     }
@@ -108,19 +113,35 @@ package struct StubTable {
         endedBefore cutoff: Instant, limit: Int, except isHeld: (Stub) -> Bool = { _ in false }
     ) -> [EntityID] {
         let seconds = Stub.seconds(cutoff)
-        var found: [EntityID] = []
-        for page in pages where page.firstEnded < seconds && found.count < limit {
-            let expired = page.stubs().filter { $0.ended < seconds && !isHeld($0) }
-            found += expired.prefix(limit - found.count).map(\.entity)
+        return entities(limit: limit, inPages: { $0.firstEnded < seconds }) { $0.ended < seconds && !isHeld($0) }
+    }
+
+    /// Returns the first idle entities whose timers are due by the end of this second.
+    package func entities(dueBy time: Instant, limit: Int, except skipped: Set<EntityID>) -> [EntityID] {
+        let seconds = Stub.seconds(time)
+        return entities(limit: limit, inPages: { $0.firstDue <= seconds }) {
+            $0.due <= seconds && !skipped.contains($0.entity)
         }
-        return found
+    }
+
+    package func idleEntities(throughEntry last: UInt32, limit: Int, except skipped: Set<EntityID>) -> [EntityID] {
+        entities(limit: limit, inPages: { $0.firstIdleEntry <= last }) {
+            $0.isIdle && $0.entry <= last && !skipped.contains($0.entity)
+        }
     }
 
     func entities(withAnyOf fingerprints: Set<UInt32>) -> [EntityID] {
         let clauses = [Array(fingerprints)]
-        return pages.filter { $0.mayMatch(clauses) }.flatMap { page in
-            page.stubs().filter { $0.hasAny(of: fingerprints) }.map(\.entity)
+        return entities(limit: .max, inPages: { $0.mayMatch(clauses) }) { $0.hasAny(of: fingerprints) }
+    }
+
+    private func entities(limit: Int, inPages mayMatch: (StubPage) -> Bool, where matches: (Stub) -> Bool) -> [EntityID]
+    {
+        var found: [EntityID] = []
+        for index in pages.indices where found.count < limit && mayMatch(pages[index]) {
+            found += pages[index].stubs().filter(matches).prefix(limit - found.count).map(\.entity)
         }
+        return found
     }
 
     private func pageIndex(of name: [UInt8]) -> Int {
@@ -143,6 +164,7 @@ extension StubTable: WireValue {
             let stub = try Stub(from: &reader)
             guard previous.lexicographicallyPrecedes(stub.name) else { throw .unknownTag("place of a stub", position) }
             previous = stub.name
+            if stub.isIdle { idleCounts[stub.kind, default: 0] += 1 }
             hash &+= Self.hash(of: stub)
             packed += stub.bytes
             guard packed.count > Self.pageBytes * 3 / 4 || position == count - 1 else { continue }

@@ -6,6 +6,9 @@ public struct StorageFigures: Sendable {
     public private(set) var resident: [EntityKind: (count: Int, bytes: Int)] = [:]
     public private(set) var evicted = 0
     public private(set) var evictedBytes = 0
+    /// The idle entities on disk.
+    public private(set) var idle: [EntityKind: Int] = [:]
+    public private(set) var idleBytes = 0
     public private(set) var archiveBytes = 0
     public private(set) var feedBytes = 0
     public private(set) var preservedBytes = 0
@@ -17,9 +20,11 @@ public struct StorageFigures: Sendable {
             if case .passivated(_, let bytes) = resident { sum.resident[id.kind]?.bytes += bytes.count }
         }
         let (state, settings) = (core.state, core.settings)
-        sum.evicted += state.history.stubs.count
-        sum.evictedBytes += state.history.parts.count * (settings.history?.partBytes ?? 0)
-        sum.evictedBytes += state.history.states.reduce(0) { $0 + $1.count }
+        let partBytes = settings.history?.partBytes ?? 0
+        sum.evicted += state.history.stubs.endedCount
+        sum.evictedBytes += state.history.ended.estimatedBytes(partBytes: partBytes)
+        sum.idle.merge(state.history.stubs.idleCounts, uniquingKeysWith: +)
+        sum.idleBytes += state.history.idle.estimatedBytes(partBytes: partBytes)
         sum.archiveBytes += state.archive.parts.count * settings.archivePartBytes + state.archive.bytes
         sum.feedBytes += state.feed.parts.count * settings.feedPartBytes + Int(state.feed.openBytes)
         sum.preservedBytes += state.preserved.bytes

@@ -4,6 +4,8 @@ public import Primitives
 /// peer ever selects code.
 public struct MethodTable: Sendable {
     private var entries: [EntityKind: EntityFunctions] = [:]
+    /// The kinds with ``Entity/evictsWhenIdle``.
+    private(set) var idleKinds: [EntityKind] = []
 
     /// - Parameter registry: the entity type of the cluster's registry. The simulator passes one with extra checks.
     public init<Registry: Entity>(registry: Registry.Type = ClusterState.self) {
@@ -12,13 +14,16 @@ public struct MethodTable: Sendable {
     }
 
     /// Adds a kind of entity.
-    @inlinable public mutating func register<E: Entity>(_ type: E.Type) { add(E.kind, .of(type)) }
+    @inlinable public mutating func register<E: Entity>(_ type: E.Type) {
+        add(E.kind, .of(type), evictsWhenIdle: E.evictsWhenIdle)
+    }
 
-    @usableFromInline mutating func add(_ kind: EntityKind, _ functions: EntityFunctions) {
+    @usableFromInline mutating func add(_ kind: EntityKind, _ functions: EntityFunctions, evictsWhenIdle: Bool) {
         precondition(entries[kind] == nil, "\(kind) is registered twice")
         let isTaken = functions.method == KeyList.question || entries.values.contains { $0.method == functions.method }
         precondition(!isTaken, "\(kind) has the method number \(functions.method) of something else")
         entries[kind] = functions
+        if evictsWhenIdle { idleKinds.append(kind) }
     }
 
     /// Identifies the application in the handshake, by the entity kinds that existed in format 23.

@@ -94,14 +94,16 @@ extension ShardCore {
         publishBacklog(at: clock)
         expireFeed(at: clock)
         tickHistory(at: clock)
-        // Shards take turns, because all at once would block their loop and delay every offer on it.
-        if (ticks + Int(settings.id.number)) % Self.ticksBeforePassivation == 0 { passivateIdleEntities() }
+        if isTurnToSweep { passivateIdleEntities() }
         guard ticks % Self.ticksBeforePassivation == 0 else { return }
         // The next record drops acknowledged messages and expired archive parts. If none is pending, append an empty
         // one.
         let isDue = !overlay.trims.isEmpty || state.archive.isDue(at: now(clock), automaticRetention)
         if isLeading, pending.isEmpty, isDue { append(ShardRecord(time: now(clock)), releases: []) }
     }
+
+    /// Shards take turns, because all at once would block their loop and delay every offer on it.
+    var isTurnToSweep: Bool { (ticks + Int(settings.id.number)) % Self.ticksBeforePassivation == 0 }
 
     private func passivateIdleEntities() {
         refreshIndexes()
@@ -117,6 +119,10 @@ extension ShardCore {
         }
         cooling = warm
         warm = []
+        // A dictionary keeps its capacity when entities are evicted.
+        if cells.capacity > 8 * (cells.count + 64) {
+            cells = Dictionary(uniqueKeysWithValues: cells.map { ($0.key, $0.value) })
+        }
     }
 }
 

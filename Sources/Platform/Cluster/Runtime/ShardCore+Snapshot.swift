@@ -88,6 +88,7 @@ extension ShardCore {
     func willChange(_ entity: EntityID) {
         if isChecked { stateHash.touch(entity) }
         markIndexStale(entity)
+        noteChange(of: entity)
         guard let first = slices?.left.first, entity >= first, slices?.early[entity] == nil,
             slices?.large[entity] == nil, let cell = active(entity), cell.isCommitted
         else { return }

@@ -290,7 +290,8 @@ final class ShardCore {
         let isBusy = pending.count >= Self.busyRecords || unwrittenCount(of: .feed) >= Self.unwrittenFeedLimit
         for entity in timers.fire(at: now(clock), isBusy: isBusy) {
             // A message from an earlier one of these entities may have changed the timer.
-            if timers.isDue(entity, at: now(clock)), !postponesExpiry(of: entity) { fireTimer(of: entity, at: clock) }
+            guard timers.isDue(entity, at: now(clock)), !postponesTimer(of: entity, at: clock) else { continue }
+            if !postponesExpiry(of: entity) { fireTimer(of: entity, at: clock) }
         }
     }
 

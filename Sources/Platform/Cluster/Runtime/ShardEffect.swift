@@ -11,8 +11,8 @@ enum ShardEffect {
     case notices(index: UInt64, NoticeList, retained: [UInt8])
     /// A part of the archive is complete. It must be written before the log is truncated.
     case archive(ArchivePart)
-    /// Read the state of an evicted entity, then call ``ShardCore/loaded(_:entry:_:at:)``.
-    case load(EntityID, entry: UInt32, key: [UInt8])
+    /// Read the state of an evicted entity, then call ``ShardCore/loaded(_:from:_:at:)``.
+    case load(EntityID, Stub.Location)
     /// An eviction, restore or deletion is committed, or a message is held: call
     /// ``ShardCore/serveWaiting(for:at:)``.
     case moved(EntityID)

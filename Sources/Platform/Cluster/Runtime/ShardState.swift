@@ -20,7 +20,7 @@ struct ShardState {
     var preserved = PreservedEntries()
 
     /// The archive parts of the series that format 23 does not have.
-    var laterSeries: [Range<UInt64>] { [feed.parts, history.parts] }
+    var laterSeries: [Range<UInt64>] { [feed.parts] + history.parts }
 
     /// Applies everything in a record except the changes of entities.
     mutating func apply(_ record: ShardRecord, index: UInt64, map: ShardMap, planted: PlantedBug?) {
@@ -61,11 +61,12 @@ extension ShardState {
         guard format >= .v24 else { return }
         writer.write(feed)
         writer.write(history)
-        let hasAddition = !large.isEmpty || !preserved.byEntity.isEmpty
+        let hasAddition = !large.isEmpty || !preserved.byEntity.isEmpty || history.idle.current.lastEntry > 0
         writer.writeAddedField(isPresent: hasAddition, since: .v25)
         guard hasAddition else { return }
         writer.write(large)
         writer.write(preserved)
+        writer.write(history.idle)
     }
 
     init(fromSnapshot reader: inout ByteReader, index: UInt64) throws(WireError) {
@@ -86,6 +87,7 @@ extension ShardState {
         guard try reader.readAddedField(of: "shard state") else { return }
         large = try reader.read()
         preserved = try reader.read()
+        history.idle = try reader.read()
     }
 }
 
@@ -114,6 +116,9 @@ struct ShardOverlay {
     /// Entities whose eviction, restore or deletion is not committed yet.
     var moving: Set<EntityID> = []
     var held: HeldMessages
+    var idle = IdleCandidates()
+    /// Evicted entities that no replica could read recently.
+    var unreadable: Set<EntityID> = []
     /// The new epochs of recovered shards whose reconciliation waits for format 25.
     var postponed: [ShardID: UInt64] = [:]
     /// The permit under which a backlog of evicted entities is being deleted, and its last tick.

@@ -3,10 +3,12 @@ public enum ArchiveSeries: UInt64, Sendable, CaseIterable {
     /// Journeys, transcripts and audit entries.
     case entities
     case feed
-    /// The states of evicted entities.
+    /// The states of evicted entities that have ended.
     case history
+    /// The states of evicted entities that are idle. Since format 25.
+    case idle
 
-    public init(part: UInt64) { self = Self(rawValue: part >> 48) ?? .history }
+    public init(part: UInt64) { self = Self(rawValue: part >> 48) ?? .idle }
 
     public var firstPart: UInt64 { rawValue << 48 }
 
