@@ -29,6 +29,7 @@ struct SnapshotProgress {
     var isRenewed = false
     /// The snapshot found at startup, until the shard opens.
     var restored: GroupSnapshot?
+    private var quiet = QuietLog()
 
     var isIdle: Bool { if case .idle = phase { true } else { false } }
 
@@ -45,6 +46,9 @@ struct SnapshotProgress {
 
     /// Whether enough was committed for a new one.
     func isDue(every limit: Int) -> Bool { isIdle && Double(bytes) >= Double(max(limit, size)) * stagger }
+
+    /// Whether nothing was committed since the last call, and a new one would free much memory.
+    mutating func isDueWhileQuiet(every limit: Int) -> Bool { quiet.check(bytes: bytes, threshold: max(limit, size)) }
 }
 
 /// A node's snapshot counters since it started.

@@ -76,7 +76,7 @@ extension ShardCore {
         var writer = ByteWriter(reserving: size + 256)
         writer.write(record)
         let isAwaited = record.hasAwaitedEvent
-        guard let index = submit(writer.bytes, term: term, isAwaited: isAwaited) else { return }
+        guard let index = submit(writer.bytes.trimmed, term: term, isAwaited: isAwaited) else { return }
         precondition(pending.count == 1, "a record is committed before an earlier one")
         commitFirst(index: index, at: record.time)
     }
