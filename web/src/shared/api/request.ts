@@ -92,7 +92,9 @@ async function sendWithRetries<T>(
       if (error.status === 401 && error.type !== "wrong-credentials" && !isLate) expireSession();
       throw error;
     }
-    await new Promise((resolve) => setTimeout(resolve, Math.max(delay, Math.min(requested, maxRetryAfterMs))));
+    // Tabs that were refused together must not return together.
+    const spread = Math.min(requested, maxRetryAfterMs) * (1 + Math.random() / 2);
+    await new Promise((resolve) => setTimeout(resolve, Math.max(delay, spread)));
   }
 }
 

@@ -1,5 +1,7 @@
 const timeoutMs = 20_000;
 const maxAttempts = 5;
+/** Refusals of an overloaded server that do not count as attempts: enough for five minutes. */
+const maxDeferrals = 60;
 const maxDelaySeconds = 60;
 
 /** Reports a problem to the developer of the site. */
@@ -21,14 +23,19 @@ export async function withRetries<Result>(
   send: () => Promise<Response | undefined>,
   isWanted = () => true,
 ): Promise<Result | undefined> {
-  for (let attempts = 1; isWanted(); attempts += 1) {
+  let attempts = 0;
+  let deferrals = 0;
+  while (isWanted()) {
     const response = await send();
     const document = await response?.json().catch(() => undefined);
     if (response?.ok) return document;
+    if (document?.type === "overloaded" && deferrals < maxDeferrals) deferrals += 1;
+    else attempts += 1;
     const isTemporary = !response || [408, 429].includes(response.status) || response.status >= 500;
     if (!isTemporary || attempts === maxAttempts) throw new Error(document?.detail ?? "The server does not respond.");
     const backoff = (2 ** attempts * (1 + Math.random())) / 4;
-    const seconds = Math.min(maxDelaySeconds, Math.max(backoff, Number(response?.headers.get("Retry-After")) || 0));
+    const requested = (Number(response?.headers.get("Retry-After")) || 0) * (1 + Math.random() / 2);
+    const seconds = Math.min(maxDelaySeconds, Math.max(backoff, requested));
     await new Promise((resolve) => setTimeout(resolve, seconds * 1000));
   }
   return undefined;

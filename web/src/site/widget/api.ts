@@ -6,18 +6,23 @@ const fileTimeoutMs = 300_000;
 const maxRetryAfterSeconds = 300;
 
 interface Problem {
+  type?: string;
   title?: string;
   detail?: string;
 }
 
 /** A refused or failed request. Status 0 means that no response arrived, so the outcome is unknown. */
 export class ApiError extends Error {
+  readonly isOverload: boolean;
+
   constructor(
     readonly status: number,
     problem: Problem = {},
     readonly retryAfterMs = 0,
   ) {
     super(status === 503 ? texts.serviceDown : (problem.detail ?? problem.title ?? texts.unreachable));
+    this.isOverload = problem.type === "overloaded";
+    if (this.isOverload) this.message = texts.busy;
   }
 
   /** Whether the same request may succeed later. */

@@ -10,7 +10,8 @@ export class RetryingTask {
   private isRunning = false;
   private isRequested = false;
   private isStopped = false;
-  private isRateLimited = false;
+  /** Whether the server has asked for the present pause, which `run` must not cut short. */
+  private mustWait = false;
   private failures = 0;
   private lastStatus = 0;
   private timer?: number;
@@ -22,7 +23,7 @@ export class RetryingTask {
 
   /** True from the second failure in a row, so that a single lost request shows no notice. */
   get isFailing(): boolean {
-    return this.failures > 1 && !this.isRateLimited;
+    return this.failures > 1 && !(this.mustWait && this.lastStatus === 429);
   }
 
   /** Whether it keeps failing because of the service, and not of the visitor's connection. */
@@ -32,7 +33,7 @@ export class RetryingTask {
 
   run(): void {
     this.isRequested = true;
-    if (!this.isRunning && !this.isRateLimited) void this.drain();
+    if (!this.isRunning && !this.mustWait) void this.drain();
   }
 
   stop(): void {
@@ -43,7 +44,7 @@ export class RetryingTask {
   private async drain(): Promise<void> {
     clearTimeout(this.timer);
     this.isRunning = true;
-    this.isRateLimited = false;
+    this.mustWait = false;
     while (this.isRequested && !this.isStopped) {
       this.isRequested = false;
       try {
@@ -66,8 +67,8 @@ export class RetryingTask {
     this.failures += 1;
     this.lastStatus = error.status;
     this.isRequested = true;
-    this.isRateLimited = error.status === 429;
-    const delay = Math.max(error.retryAfterMs, backoffMs(this.failures, Math.random()));
+    this.mustWait = error.status === 429 || error.isOverload;
+    const delay = Math.max(error.retryAfterMs * (1 + Math.random() / 2), backoffMs(this.failures, Math.random()));
     this.timer = window.setTimeout(() => void this.drain(), delay);
   }
 }

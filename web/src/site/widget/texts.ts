@@ -40,6 +40,7 @@ export const texts = {
   outageWithUnsent: "We have a technical problem. Keep this page open: we will send your messages once it is fixed.",
   outageBeforeChat: "We have a technical problem and cannot start new chats right now. Please try again shortly.",
   outageForFiles: "Files cannot be sent right now. Remove them to send your text, or try again shortly.",
+  busy: "We are very busy right now. Please try again in a moment.",
   serviceDown: "We have a technical problem. Please try again shortly.",
   leaveMessage: (closedMessage: string): string => `${closedMessage}\nYou can still leave us a message.`,
   expired: "Your earlier conversation has expired. You can start a new one.",
