@@ -286,6 +286,15 @@ groups:
         annotations:
           summary: "A consumer has set an event aside. The log names its record."
 
+      - alert: TandemNewWorkRefused
+        expr: >-
+          rate(tandem_apps_admission_refused_total{class="new_work"}[2m]) > 0
+          or rate(tandem_admission_refused_total{class="new_work"}[2m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} refuses new work because it is overloaded."
+
       - alert: TandemFileStoreDown
         expr: max by (instance) (tandem_apps_health_level{check="files"}) == 4
         for: 2m

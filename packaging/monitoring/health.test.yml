@@ -255,3 +255,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations: {summary: "The database is not UTF8. Run tandemctl doctor."}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tandem_apps_admission_refused_total{instance="a",class="new_work"}', values: 0x9 1+5x15}
+    alert_rule_test:
+      - {alertname: TandemNewWorkRefused, eval_time: 11m, exp_alerts: []}
+      - alertname: TandemNewWorkRefused
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, class: new_work}
+            exp_annotations: {summary: "a refuses new work because it is overloaded."}
