@@ -41,7 +41,7 @@ struct AgentSelection {
     var needsTimes: Bool { sort == "time" }
 
     func includes(_ agent: AgentActivity, for viewer: Principal) -> Bool {
-        viewer.sees(clusterDivision: agent.division) && queue.map(agent.queues.contains) ?? true
+        viewer.seesInCluster(agent.division) && queue.map(agent.queues.contains) ?? true
             && (status == nil || status == agent.status) && name.map { agent.name.lowercased().contains($0) } ?? true
     }
 

@@ -51,7 +51,7 @@ struct Wallboard: APIModel {
         // Agents also have work in queues that do not take the media type.
         async let ofAllMedia = query["mediaType"] == nil ? nil : activity.queues(mediaType: nil)
         let queues = try await activity.queues(mediaType: query["mediaType"], from: query["from"])
-        let visible = Set((try await ofAllMedia ?? queues).filter { user.sees(clusterDivision: $0.division) }.map(\.id))
+        let visible = Set((try await ofAllMedia ?? queues).filter { user.seesInCluster($0.division) }.map(\.id))
         if let named, !visible.contains(named) { throw Problem.notFound("queue '\(named)'") }
         let reading = try await pendingAgents
         let staffing = reading.staffing(of: named, for: user)

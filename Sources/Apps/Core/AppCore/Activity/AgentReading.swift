@@ -40,7 +40,7 @@ package struct AgentReading: Sendable {
     /// Counts those of a queue's members, or of all agents, whom the viewer may see. The missing are not among them.
     package func staffing(of queue: String?, for viewer: Principal) -> Staffing {
         var sum = Staffing()
-        for (division, part) in counts[queue] ?? [:] where viewer.sees(clusterDivision: division) {
+        for (division, part) in counts[queue] ?? [:] where viewer.seesInCluster(division) {
             sum.onQueue += part.onQueue
             sum.byStatus.merge(part.byStatus.filter { $0.value > 0 }, uniquingKeysWith: +)
         }
@@ -78,5 +78,5 @@ extension AgentActivity {
 
 extension Principal {
     /// The cluster's activity has an empty division for what is shared by all.
-    package func sees(clusterDivision division: String?) -> Bool { division == "" || sees(division) }
+    package func seesInCluster(_ division: String?) -> Bool { division == "" || sees(division) }
 }
