@@ -149,7 +149,7 @@ export const t = defineTexts({
 
   members: "Members",
   membersOf: "Members of {queue}",
-  membersHint: "Each change takes effect at once. Agents keep the work that they have.",
+  membersHint: "Search to add an agent. Each change takes effect at once. Agents keep the work that they have.",
   ring: "Ring {ring}",
 
   emergency: "Emergency",

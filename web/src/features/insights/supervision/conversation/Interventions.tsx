@@ -100,7 +100,7 @@ function Assign({ conversation: { id }, onClose }: DialogProps) {
             {() => (
               <Field
                 label={t("agent")}
-                hint={online.length === 0 ? t("noAgentOnline") : undefined}
+                hint={online.length === 0 && !searchField ? t("noAgentOnline") : undefined}
                 error={errors["/agent"]}
               >
                 <Select autoFocus={!isSearching} value={agent} onChange={(event) => setAgent(event.target.value)}>

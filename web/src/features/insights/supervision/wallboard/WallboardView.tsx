@@ -10,6 +10,9 @@ import { MembersDialog } from "./MembersDialog";
 import { QueueCard, worstBreach } from "./QueueCard";
 import "./Wallboard.css";
 
+/** With more cards than a screen holds, the queues in which customers wait come first. */
+const screenful = 12;
+
 const urgency = ({ breaches }: LiveQueue) => ["warning", "critical"].indexOf(worstBreach(breaches)?.severity ?? "");
 
 export function WallboardView({ board: { queues, agentsOnQueue } }: { board: Wallboard }) {
@@ -17,6 +20,7 @@ export function WallboardView({ board: { queues, agentsOnQueue } }: { board: Wal
   const canSupervise = useCanSupervise();
   if (queues.length === 0) return <EmptyState icon={queueIcon} title={t("noQueues")} description={t("noQueuesHint")} />;
   const sum = (field: "waiting" | "connected") => queues.reduce((total, queue) => total + queue[field], 0);
+  const waits = ({ waiting }: LiveQueue) => Number(queues.length > screenful && waiting > 0);
   return (
     <div className="live-board stack">
       <FigureTiles>
@@ -31,7 +35,7 @@ export function WallboardView({ board: { queues, agentsOnQueue } }: { board: Wal
       </FigureTiles>
       <section className="live-cards" aria-label={t("queues")}>
         {[...queues]
-          .sort((a, b) => urgency(b) - urgency(a) || byName(a, b))
+          .sort((a, b) => urgency(b) - urgency(a) || waits(b) - waits(a) || byName(a, b))
           .map((queue) => (
             <QueueCard key={queue.id} queue={queue} onEditMembers={canSupervise ? () => setEdited(queue) : undefined} />
           ))}
