@@ -163,7 +163,7 @@ extension AgentTurn {
     private mutating func reannounce() {
         soft.announceAt = context.nextSweep(of: state.id)
         // Also announce zero capacity. A queue that missed it would push to an agent who only seems free.
-        announce(to: soft.audience(state, at: context.now))
+        announce(to: soft.audience(state, at: context.now), listsQueues: !context.announcesOnlyChanges)
         repeatLossReports()
         for slot in state.slots {
             switch slot.state {
@@ -259,7 +259,8 @@ extension AgentTurn {
         for case .reserved(let work, _) in events { announce(to: [work.queue]) }
     }
 
-    mutating func announce(to queues: [QueueID]) {
+    /// - Parameter listsQueues: false to leave out the agent's other queues, which can be half of each message.
+    mutating func announce(to queues: [QueueID], listsQueues: Bool = true) {
         var snapshot = nextSnapshot()
         let shares = shares
         let awards = state.slots.count { $0.reservation != nil }
@@ -269,7 +270,8 @@ extension AgentTurn {
         let sharing = isShared ? Array(state.settings.queues.prefix(ProtocolLimits.sharedQueues)) : []
         for queue in queues {
             snapshot.timeShare = shares[queue]
-            outgoing.append(.soft(QueueCommand.available(snapshot, awards: awards, queues: sharing), to: queue.key))
+            let listed = listsQueues || sharing.isEmpty ? sharing : [queue]
+            outgoing.append(.soft(QueueCommand.available(snapshot, awards: awards, queues: listed), to: queue.key))
         }
     }
 }

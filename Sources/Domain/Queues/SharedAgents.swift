@@ -22,8 +22,9 @@ struct SharedAgents: Sendable, Equatable {
 
     func queues(of agent: AgentID) -> [QueueID] { queues[agent] ?? [] }
 
+    /// A list of one queue stands for the previous list.
     mutating func note(_ known: [QueueID], of agent: AgentID) {
-        if known != queues(of: agent) { queues[agent] = known.isEmpty ? nil : known }
+        if known.count != 1, known != queues(of: agent) { queues[agent] = known.isEmpty ? nil : known }
     }
 
     func isTentativelyReserved(_ agent: AgentID, _ media: MediaType) -> Bool {

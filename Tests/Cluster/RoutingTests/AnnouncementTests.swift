@@ -37,6 +37,17 @@ import Testing
         #expect(queries == count && sent.count == 2 * count)
     }
 
+    @Test func `a sweep leaves out the other queues, which are still warned of a push`() throws {
+        var agent = Bench.agent(queues: [sales, QueueID("help")])
+        let full = try #require(agent.give(.announce(sales)).softToQueues.first).command
+        let sweep = try #require(run(&agent, seconds: 60).last { $0.key == "sales" }).command
+        #expect(sweep.encoded.count < full.encoded.count)
+        var queue = Bench.queue("ann")
+        for command in [full, sweep] { queue.give(command) }
+        queue.wait(ProtocolTiming.bidWindow)
+        #expect(queue.enqueue("c1", media: .voice).softToQueues.map(\.key) == ["help"])
+    }
+
     @Test func `an agent off queue repeats that to the shards that may have missed it`() {
         var agent = Bench.agent(onQueue: false, queues: [sales, QueueID("help")])
         let said = agent.give(.repeatTo([sales.entity.shard(of: Bench<AgentState>.shardCount)]))

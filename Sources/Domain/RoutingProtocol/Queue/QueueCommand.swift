@@ -26,7 +26,8 @@ public enum QueueCommand: EntityCommand, Equatable {  // wire: since=23
     case worked(HandledWork, Ticket, AgentID)  // wire: tag=19
     // From the agent, soft.
     /// `awards` counts the agent's awards in flight. They may be for this queue's best tickets, so it bids that many
-    /// more. `queues` lists all the agent's queues, if it has several and has free capacity.
+    /// more. `queues` lists all the agent's queues, if it has several and has free capacity. A sweep lists only the
+    /// receiver, which keeps its previous list.
     // wire: tag=8 longTag=30 awards.as=UInt8 queues.limit=ProtocolLimits.sharedQueues
     case available(AgentSnapshot, awards: Int, queues: [QueueID] = [])
     case status(Ticket, attempt: UInt32, AgentID)  // wire: tag=9

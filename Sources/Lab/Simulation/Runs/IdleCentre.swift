@@ -16,7 +16,7 @@ package struct IdleCentre {
     private let cluster: SimulatedCluster
     private let calls: ClientCalls
     private let agents: [AgentID]
-    private let queues = (1...10).map { QueueID("q\($0)") }
+    private let queues = (1...10).map { QueueID("support-queue-\($0)") }
 
     /// - Parameter isUpgraded: whether the cluster starts on the oldest release, and is upgraded with its agents on
     ///   queue.
