@@ -9,7 +9,7 @@ struct FactConsumer: FeedConsumer {
 
     let name = "reporting"
     let eventTypes: EventSelection = ["conversation", "workitem", "queue", "agent.status", "configuration"]
-    let batchInterval = Duration.seconds(1)
+    let batchInterval = Duration.seconds(2)
     let services: Services
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
