@@ -30,7 +30,7 @@ import Testing
             let commands = told.calls.filter { [.conversation, .queue].contains($0.entity.kind) }.map(\.command)
             // An end that the queue is slow to confirm is read, and shown as in progress.
             let counted = ended.status == 202 ? Array(commands.prefix(5)) : commands
-            #expect(counted == ["create", "accept", "checked", "checked", "checked"])
+            #expect(counted == ["create", "acceptOffer", "checked", "checked", "checked"])
         }
     }
 
