@@ -52,7 +52,7 @@ def test_customers_on_disk_survive_damage_and_are_merged_restored_and_erased(tmp
         nodes.backup("create", tmp_path)
 
         operation = f"/cluster/operations/{api.delete(path)['id']}"
-        until(lambda: api.get(operation)["state"] == "done", "the erasure", 90)
+        until(lambda: api.get(operation)["state"] == "awaitingBackup", "the purge", 90)
         refused(api.request("GET", f"/customers/{twin}"), 404)
         assert holders(api, "bob@example.org") == [bob]
         wait_until_on_disk(nodes, 2)
@@ -86,7 +86,8 @@ def test_a_returning_customer_is_recognized_and_continues_the_thread():
         bob = api.post("/customers", {"emails": ["bob@example.org"]})["id"]
         until_equal(lambda: holders(api, "bob@example.org"), [bob])
         contact = {"externalId": "k1", "email": "bob@example.org"}
-        assert api.post("/workitems", {"name": "Refund", "queue": "mail", "customer": contact})["customerId"] == zoe
+        api.put("/worktypes/claim", {"name": "Claim", "defaults": {"queue": "mail"}})
+        assert api.post("/workitems", {"name": "Refund", "worktype": "claim", "customer": contact})["customerId"] == zoe
 
         changed = api.request("PATCH", f"/customers/{bob}", {"emails": [ADDRESS]})
         assert set(holders(api, ADDRESS, **{"Tandem-Position": changed.headers["Tandem-Position"]})) == {zoe, bob}
