@@ -9,11 +9,13 @@ interface Problem {
   type?: string;
   title?: string;
   detail?: string;
+  errors?: { pointer: string }[];
 }
 
 /** A refused or failed request. Status 0 means that no response arrived, so the outcome is unknown. */
 export class ApiError extends Error {
   readonly isOverload: boolean;
+  readonly refusedFields: string[];
 
   constructor(
     readonly status: number,
@@ -21,6 +23,7 @@ export class ApiError extends Error {
     readonly retryAfterMs = 0,
   ) {
     super(status === 503 ? texts.serviceDown : (problem.detail ?? problem.title ?? texts.unreachable));
+    this.refusedFields = problem.errors?.map(({ pointer }) => pointer) ?? [];
     this.isOverload = problem.type === "overloaded";
     if (this.isOverload) this.message = texts.busy;
   }

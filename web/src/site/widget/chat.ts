@@ -310,11 +310,14 @@ export class Chat {
     const page = (location.origin + location.pathname).slice(0, maxPageLength);
     const visit = this.offer ?? window.TandemTracking?.visitToken();
     const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
-    const json = { ...this.visitor, page, timeZone, attributes: this.attributes, visit };
+    const json = { ...this.visitor, page, attributes: this.attributes, visit };
     const { generation } = this;
-    const { token } = await this.api.call<{ token: string }>(`${this.deploymentPath}/sessions`, {
-      method: "POST",
-      json,
+    const create = (json: object) =>
+      this.api.call<{ token: string }>(`${this.deploymentPath}/sessions`, { method: "POST", json });
+    const { token } = await create({ ...json, timeZone }).catch((error: unknown) => {
+      // Release 5f47f1c does not know the field.
+      if (error instanceof ApiError && error.refusedFields.includes("/timeZone")) return create(json);
+      throw error;
     });
     if (generation !== this.generation) throw new Error("The visitor signed out while the session was starting.");
     // Another tab may have created a session in the meantime.
