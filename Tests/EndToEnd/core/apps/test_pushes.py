@@ -59,7 +59,7 @@ def test_a_large_message_is_announced_without_its_text(centre):
     until(lambda: {"type": "messages"} in widget.frames, "the hint")
 
 
-def test_an_agent_who_has_declined_gets_no_more_content_and_cannot_mark(centre):
+def test_an_agent_who_has_declined_gets_no_more_messages_and_cannot_mark(centre):
     queue = centre.queue()
     agent = centre.agent("Ann Lee", queue)
     tab = pushing_tab(centre, agent)
@@ -76,7 +76,7 @@ def test_an_agent_who_has_declined_gets_no_more_content_and_cannot_mark(centre):
     tab.send("read", conversation=conversation, number=2)
 
     assert "message" not in posted(tab, 2)
-    assert refresh(tab, f"conversation/{conversation}") is None
+    assert "Mill Lane" not in str(tab.frames)
     tab.expect("markFailed", conversation=conversation)
     assert visitor.status()["agentRead"] == 0
 

@@ -88,6 +88,14 @@ def test_OP04_check_12_calls_outlive_the_applications_and_new_calls_succeed(stac
     call.wait_hears({Tone.COLLEAGUE})
 
 
+def test_tabs_are_told_when_asterisk_returns(stack, centre):
+    with stack.without("asterisk"):
+        until(lambda: not centre.admin.get("/telephony/health")["asterisk"]["isUp"], "Asterisk to be missed")
+        tab = centre.connect(centre.agent("Bob"))
+
+    tab.expect("phone")
+
+
 def test_OP04_check_12_calls_end_with_asterisk_and_new_calls_succeed(stack, calls, centre, queue, number, ann):
     _, connected = calls.connect(number, ann)
     waiting = calls.wait_queued(calls.call(number))["id"]

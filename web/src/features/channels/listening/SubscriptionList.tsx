@@ -14,12 +14,15 @@ const delaysMs = [1_000, 5_000];
 /** The social contacts who reach this agent first. It shows nothing to an agent without any. */
 export function SubscriptionList({ conversations }: { conversations: readonly string[] }) {
   const [pages, setPages] = useState(1);
+  // Only serving a social conversation adds to an empty list.
+  const [isEmpty, setEmpty] = useState(false);
   const { data, error, reload } = usePolled(
     (signal) => readPages((cursor) => api.get("/social-subscriptions", { query: { cursor }, signal }), pages),
     [pages],
-    refreshMs,
+    isEmpty && conversations.length === 0 ? Number.POSITIVE_INFINITY : refreshMs,
     { keepPrevious: true },
   );
+  useEffect(() => setEmpty(data?.items.length === 0 || hasStatus(error, 403, 404)), [data, error]);
   const served = conversations.join();
   useEffect(() => {
     const timers = served ? delaysMs.map((delay) => setTimeout(reload, delay)) : [];
