@@ -35,6 +35,7 @@ final class FeedRunner: Sendable {
     /// The consumers' own pool, so that requests never wait for them.
     private let database: Database
     private let isPrepared = Atomic(false)
+    private let wasRestored = Atomic(false)
     /// Nil while no position is stored.
     private let progress = Mutex<FeedProgress?>(nil)
     /// A position that was read before this time is outdated.
@@ -74,6 +75,10 @@ final class FeedRunner: Sendable {
     private var hasDeferred: Bool { statistics.withLock { $0.deferred > 0 } }
 
     @Sendable func run() async {
+        let restores = services.hub.subscribe(to: Restores.signal.topic) { _ in
+            self.wasRestored.store(true, ordering: .relaxed)
+        }
+        defer { withExtendedLifetime(restores) {} }
         var pause = RetryPause(first: Self.claimInterval, longest: Self.longestPause)
         repeat {
             do {
@@ -132,6 +137,11 @@ final class FeedRunner: Sendable {
     /// Continues from the stored position if that is not the one that this runner knows.
     @discardableResult
     private func refresh(maximumAge: Duration) async throws -> FeedPositions.Entry {
+        // Skipped events can concern the restored rows, even if the stored position is the same.
+        if wasRestored.exchange(false, ordering: .relaxed) {
+            progress.withLock { $0 = $0.map { FeedProgress(stored: FeedCursor($0.stored)) } }
+            doubt()
+        }
         let oldest = max(lastDoubt.withLock { $0 }, ContinuousClock.now - maximumAge)
         let entry = try await positions.entry(of: consumer.name, readAfter: oldest)
         statistics.withLock { $0.deferred = entry.deferred }
