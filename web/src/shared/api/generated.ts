@@ -80,6 +80,16 @@ export type ActionMapInput = {
 
 export type ActionMapList = { items: ActionMap[]; nextCursor?: string | null };
 
+export type ActivityChanges = {
+  agents: string[];
+  asOf: string;
+  configurationVersion: number;
+  next: string;
+  queues: ChangedQueue[];
+  removedQueues: string[];
+  reset: boolean;
+};
+
 export type ActivityCode = {
   category: "onQueue" | "offQueue" | "break" | "meal" | "meeting" | "training" | "coaching" | "timeOff" | "unavailable";
   division?: string | null;
@@ -1379,6 +1389,14 @@ export type CaseSystemPresence = {
 
 export type CaseSystemQueue = { enabled?: boolean | null; external: string; queue: string };
 
+export type ChangedQueue = {
+  id: string;
+  mediaTypes: string[];
+  members?: string[] | null;
+  name: string;
+  waiting: number;
+};
+
 export type ChannelCapabilities = {
   initiation: "never" | "withOptIn" | "always";
   messages?: ContentLimits | null;
@@ -2408,7 +2426,7 @@ export type EmptyInput = Record<string, never>;
 
 export type ErasedAddressesInput = { addresses: string[] };
 
-export type ErasedCustomer = { id: string; identifiers: string[] };
+export type ErasedCustomer = { id: string; identifiers: string[]; requestedAt: string };
 
 export type ErasedCustomerPage = { asOf: string; items: ErasedCustomer[]; nextCursor?: string | null };
 
@@ -5097,6 +5115,8 @@ export type PromptRecordingList = { items: PromptRecording[]; nextCursor?: strin
 
 export type ProposedSentence = { count: number; text: string };
 
+export type ProtectionTransfer = { isAwaited: boolean; revision: number };
+
 export type ProviderTest = { error?: string | null };
 
 export type ProvisionedGroup = { externalId?: string | null; id: string; members: number; name: string };
@@ -6653,9 +6673,9 @@ export type SystemStatus = {
   removableInstances: string[];
 };
 
-export type TabClientFrame = { number: number; subjects: string[]; type: "refresh" } | { type: "push" } | { conversation: string; number: number; type: "read" } | { type: "pong" } | { token: string; type: "token" } | { conversations: string[]; type: "watch" } | { conversation: string; type: "typing" };
+export type TabClientFrame = { type: "pong" } | { token: string; type: "token" } | { conversations: string[]; type: "watch" } | { conversation: string; type: "typing" } | { type: "push" } | { number: number; subjects: string[]; type: "refresh" } | { conversation: string; number: number; type: "read" };
 
-export type TabServerFrame = { number: number; subject: string; type: "state"; value?: unknown } | { type: "pushing" } | { items: unknown; type: "queues" } | { conversation: string; type: "markFailed" } | { type: "ping" } | { type: "ready" } | { type: "reset" } | { type: "offline" } | { type: "alerts" } | { type: "teamChat" } | { type: "teamMeeting" } | { type: "phone" } | { type: "callHistory" } | { type: "voicemail" } | { type: "degraded" } | { type: "recovered" } | { event: unknown; type: "event" } | { conversations: string[]; type: "watching" } | {
+export type TabServerFrame = { type: "ping" } | { type: "ready" } | { type: "reset" } | { type: "offline" } | { type: "alerts" } | { type: "teamChat" } | { type: "teamMeeting" } | { type: "phone" } | { type: "callHistory" } | { type: "voicemail" } | { type: "degraded" } | { type: "recovered" } | { event: unknown; message?: unknown; type: "event" } | { conversations: string[]; type: "watching" } | { type: "pushing" } | { number: number; subject: string; type: "state"; value?: unknown } | { items: unknown; type: "queues" } | { conversation: string; type: "markFailed" } | {
   agent?: string | null;
   conversation: string;
   from: "customer" | "agent";
@@ -7734,7 +7754,7 @@ export type WidgetAttachment = { contentType: string; file?: string | null; name
 
 export type WidgetChoice = { message: string; payload: string };
 
-export type WidgetClientFrame = { number: number; subjects: string[]; type: "refresh" } | { message: string; type: "read" } | { type: "pong" } | { push?: boolean | null; token: string; type: "hello" } | { type: "typing" };
+export type WidgetClientFrame = { type: "pong" } | { push?: boolean | null; token: string; type: "hello" } | { type: "typing" } | { number: number; subjects: string[]; type: "refresh" } | { message: string; type: "read" };
 
 export type WidgetDeliveryMark = { message: string };
 
@@ -7763,7 +7783,7 @@ export type WidgetMessageList = { items: WidgetMessage[]; nextCursor?: string | 
 
 export type WidgetReadMark = { message: string };
 
-export type WidgetServerFrame = { type: "ping" } | { type: "ready" } | { number: number; subject: string; type: "state"; value?: unknown } | { type: "pushing" } | { message: string; type: "read" } | { type: "markFailed" } | { items?: WidgetMessage[] | null; type: "messages" } | { type: "status" } | { type: "typing" };
+export type WidgetServerFrame = { type: "ping" } | { type: "ready" } | { items?: WidgetMessage[] | null; type: "messages" } | { type: "status" } | { type: "typing" } | { type: "pushing" } | { type: "markFailed" } | { number: number; subject: string; type: "state"; value?: unknown } | { message: string; type: "read" };
 
 export type WidgetSession = { token: string };
 
@@ -8239,7 +8259,11 @@ export type Routes = {
       response: ActivityCodeList;
     };
     "/activity-codes/{id}": { request: { path: { id: string } }; response: ActivityCode };
-    "/activity/agents": { request: { query?: { cursor?: string; ids?: string; queue?: string } }; response: AgentActivityList };
+    "/activity/agents": {
+      request: { query?: { cursor?: string; ids?: string; queue?: string } };
+      response: AgentActivityList;
+    };
+    "/activity/changes": { request: { query?: { after?: string } }; response: ActivityChanges };
     "/activity/interactions": {
       request: {
         query?: {
@@ -8255,6 +8279,7 @@ export type Routes = {
       request: {
         query?: {
           from?: string;
+          ids?: string;
           mediaType?: "voice" | "callback" | "chat" | "message" | "email" | "social" | "workitem";
           queue?: string;
         };
@@ -9011,6 +9036,7 @@ export type Routes = {
     "/learning-progress": { request: unknown; response: LearningProgressList };
     "/legal-holds": { request: { query?: { cursor?: string } }; response: HeldCustomerPage };
     "/legal-holds/conversations": { request: { query?: { cursor?: string } }; response: HeldConversationPage };
+    "/legal-holds/protections": { request: unknown; response: ProtectionTransfer };
     "/listening-views": {
       request: { query?: { cursor?: string; limit?: number } };
       response: ListeningViewEntryList;
@@ -9492,7 +9518,9 @@ export type Routes = {
       request: {
         query?: {
           agentLimit?: number;
- agentName?: string; agentSort?: string; agentStatus?: string;
+          agentName?: string;
+          agentSort?: "name" | "-name" | "status" | "-status" | "time" | "-time";
+          agentStatus?: "notResponding" | "interacting" | "communicating" | "idle" | "available" | "busy" | "break" | "meal" | "meeting" | "training" | "away" | "offline";
           from?: string;
           mediaType?: "voice" | "callback" | "chat" | "message" | "email" | "social" | "workitem";
           queue?: string;
@@ -10192,7 +10220,7 @@ export type Routes = {
     "/knowledge-bases/{id}/search": { request: { path: { id: string }; body: KnowledgeSearch }; response: ArticleMatchList };
     "/learning-assignments": { request: { body: NewLearningAssignments }; response: LearningAssignmentList };
     "/learning-assignments/{id}/complete": { request: { path: { id: string }; body: LessonAnswers }; response: LearningAssignment };
-    "/legal-holds/confirm-protections": { request: { body?: EmptyInput }; response: undefined };
+    "/legal-holds/confirm-protections": { request: { query?: { revision?: number }; body?: EmptyInput }; response: undefined };
     "/mail-reviews/{id}/decision": { request: { path: { id: string }; body: MailReviewDecision }; response: MailReview };
     "/model-providers/{id}/test": { request: { path: { id: string } }; response: ModelProviderTest };
     "/my-schedule/calendar-link": { request: unknown; response: CalendarLink };
@@ -10647,7 +10675,10 @@ export type Routes = {
     "/conversations/{id}/protection": { request: { path: { id: string } }; response: undefined };
     "/copilots/{id}": { request: { path: { id: string } }; response: undefined };
     "/customers/{id}": {
-      request: { path: { id: string }; query?: { merged?: "true" | "false" } };
+      request: {
+        path: { id: string };
+        query?: { conversations?: "erase" | "keep"; merged?: "true" | "false" };
+      };
       response: Erasure;
     };
     "/customers/{id}/legal-hold": { request: { path: { id: string } }; response: undefined };
