@@ -5,6 +5,7 @@ import signal
 import subprocess
 import urllib.request
 from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 # Only the leader of a shard times a commit, so each entry counts once.
@@ -58,8 +59,11 @@ class Counters:
 def read_metrics(servers: list[str]) -> Counter[str]:
     """Returns the sums of METRICS over the nodes."""
     counts: Counter[str] = Counter()
-    for server in servers:
-        with urllib.request.urlopen(f"{server}/metrics", timeout=30) as response:
+    # At the same moment, because a busy node responds late.
+    with ThreadPoolExecutor(len(servers)) as pool:
+        responses = pool.map(lambda server: urllib.request.urlopen(f"{server}/metrics", timeout=30), servers)
+    for response in responses:
+        with response:
             for line in response.read().decode().splitlines():
                 name, _, value = line.partition(" ")
                 if name in METRICS:

@@ -41,9 +41,11 @@ actor CentreMetrics {
     private static func queues(_ shards: Set<ShardID>, _ services: APIServices) async -> String {
         let map = services.node.settings.map
         var loads: [String: Load] = [:]
-        for (rank, id) in services.configurationCache.current.queues.keys.sorted().enumerated()
-        where shards.contains(map.shard(of: id.entity)) {
-            guard let queue = await services.node.replica(of: id.entity, as: QueueState.self) else { continue }
+        let ids = services.configurationCache.current.queues.keys.sorted()
+        let led = ids.map(\.entity).filter { shards.contains(map.shard(of: $0)) }
+        let states = await services.node.replicas(of: led, as: QueueState.self)
+        for (rank, id) in ids.enumerated() {
+            guard let queue = states[id.entity] else { continue }
             loads[rank < queueLimit ? id.key : "(other)", default: Load()].add(queue, at: services.now)
         }
         let sorted = loads.sorted { $0.key < $1.key }
@@ -63,8 +65,11 @@ actor CentreMetrics {
         let map = services.node.settings.map
         var statuses: [RoutingStatus: Double] = [:]
         var presences: [Presence: Double] = [:]
-        for id in services.configurationCache.current.agents.keys where shards.contains(map.shard(of: id.entity)) {
-            let agent = await services.node.replica(of: id.entity, as: AgentState.self)
+        let led = services.configurationCache.current.agents.keys.map(\.entity)
+            .filter { shards.contains(map.shard(of: $0)) }
+        let states = await services.node.replicas(of: led, as: AgentState.self)
+        for id in led {
+            let agent = states[id]
             statuses[agent?.routingStatus ?? .offQueue, default: 0] += 1
             presences[agent?.presence ?? .offline, default: 0] += 1
         }

@@ -11,6 +11,19 @@ extension ClusterNode {
         }
     }
 
+    /// Reads many entities like ``replica(of:as:)``, but waits for each shard's loop only once.
+    public func replicas<E: Entity>(of entities: [EntityID], as type: E.Type) async -> [EntityID: E] {
+        var found: [EntityID: E] = [:]
+        for (number, ids) in Dictionary(grouping: entities, by: { settings.map.shard(of: $0) }) {
+            guard let shard = shard(number) else { continue }
+            let states: [E?] = await withCheckedContinuation { continuation in
+                shard.enter { core in continuation.resume(returning: ids.map { core.committed($0) as? E }) }
+            }
+            for (id, state) in zip(ids, states) { found[id] = state }
+        }
+        return found
+    }
+
     /// Whether this node's own replica has an entity, in memory or on disk.
     public func replicaHas(_ entity: EntityID) async -> Bool {
         guard let shard = shard(settings.map.shard(of: entity)) else { return false }
