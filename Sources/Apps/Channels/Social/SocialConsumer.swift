@@ -65,7 +65,8 @@ struct SocialConsumer: FeedConsumer {
         guard !social.isEmpty else { return [] }
         try await transaction.lock(SocialData.lock)
         let erased = try await ErasedConversations.among(ids, in: transaction)
-        for (conversation, platform) in social {
+        let remaining = social.filter { !erased.contains($0.0.id) }
+        for (conversation, platform) in remaining {
             let thread = conversation.thread
             let author = platform.authorKey(thread.address)
             try await transaction.query(
@@ -75,7 +76,6 @@ struct SocialConsumer: FeedConsumer {
                 AND account = \(thread.account) AND routed_thread = \(thread.key) AND conversation IS NULL
                 """)
         }
-        if !erased.isEmpty { try await data.erase(Array(erased), in: transaction) }
-        return social.filter { !erased.contains($0.0.id) }
+        return remaining
     }
 }
