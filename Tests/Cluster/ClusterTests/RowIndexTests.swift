@@ -61,10 +61,11 @@ import Testing
             all[key] = row
             if any.random.chance(300) {
                 index.remove(key, terms: resident.removeValue(forKey: key)?.terms ?? [])
-                // Long keys make for several pages.
-                let (lifetime, secret) = (Lifetime(created: .zero, ended: .zero), [UInt8](repeating: 7, count: 250))
+                // Unused values make for several pages.
+                let values = row.values + [Int64](repeating: 0, count: 27)
+                let (lifetime, secret) = (Lifetime(created: .zero, ended: .zero), [UInt8](repeating: 7, count: 32))
                 stubs.insert(
-                    try #require(Stub(id, lifetime: lifetime, terms: row.terms, values: row.values, key: secret)))
+                    try #require(Stub(id, lifetime: lifetime, terms: row.terms, values: values, key: secret)))
             } else {
                 index.set(key, values: row.values, terms: row.terms, replacing: resident[key]?.terms ?? [])
                 resident[key] = row

@@ -85,7 +85,8 @@ test("half a sentence for a colleague stays in the consult tab when the consult 
 test("a delivery event only moves messages forward, and leaves failures and gaps to a read", () => {
   const states = ["read", undefined, "pending", "pending", "failed"];
   const messages = states.map((state, index) => message(index + 1, state && { delivery: { state } }));
-  const after = (...event) => withProgress({ messages, completeThrough: 5 }, ...event)?.messages.map(({ delivery }) => delivery?.state);
+  const after = (...event) =>
+    withProgress({ messages, completeThrough: 5 }, ...event)?.messages.map(({ delivery }) => delivery?.state);
   assert.deepEqual(after(1, 3, "delivered"), ["read", undefined, "delivered", "pending", "failed"]);
   assert.equal(after(3, 3, "failed"), undefined);
   assert.equal(after(4, 5, "read"), undefined);
