@@ -55,6 +55,7 @@ public struct DecisionContext: Sendable {
     public let format: FormatVersion
     /// The entity's shard, if that shard delivers the messages between its entities without waiting for a commit.
     public var localShard: ShardID?
+    public var directory = EntityDirectory()
 
     /// False in the replay of a scenario, where events have no subscriber and need not be built.
     public var publishesEvents: Bool { !hasInstantDelivery }

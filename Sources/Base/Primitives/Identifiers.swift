@@ -123,7 +123,7 @@ public struct EntityID: Sendable, Hashable, Comparable, CustomStringConvertible 
 
     private var isASCII: Bool { key.utf8Span.isKnownASCII }
 
-    /// The shard of this entity: the top bits of the stable hash of `kind/key`.
+    /// The top bits of the stable hash of `kind/key`: the shard, unless an ``EntityDirectory`` gives another.
     /// - Parameter count: a power of two from 1 to 1,024.
     public func shard(of count: UInt32) -> ShardID {
         precondition(count > 0 && count & (count - 1) == 0, "shard count is a power of two, got \(count)")

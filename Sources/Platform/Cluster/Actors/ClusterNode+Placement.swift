@@ -179,6 +179,7 @@ extension ClusterNode {
         adopt(floor: change.map.floor)
         let wasFounding = awaitsFounding
         currentMap.withLock { $0 = change.map }
+        updateDirectory(from: change.map)
         if wasFounding { logAnnouncedEpochs(of: shardsInOrder) }
         for group in change.closed {
             shard(group)?.enter { $0.close() }
@@ -215,7 +216,7 @@ extension ClusterNode {
                 feedPartBytes: settings.feedPartBytes,
                 feedRetention: settings.feedRetention, history: world.snapshotStorage == nil ? nil : settings.history,
                 checkEvery: settings.checkEvery, sealer: world.sealer, counts: counts, work: workCounters,
-                localMessages: settings.localMessages)
+                localMessages: settings.localMessages, hasLocator: settings.locator != nil)
             let log = world.log
             let seed = StableHash.combine(world.seed, UInt64(group.number))
             shard.enter { $0.open(core, log: log, seed: seed) }

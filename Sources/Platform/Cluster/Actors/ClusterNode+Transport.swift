@@ -95,7 +95,9 @@ extension ClusterNode: TransportDelegate {
         do {
             let payload = try CallPayload(decoding: frame.payload)
             // A list request addresses the shard. Any other call addresses an entity, which must belong to that shard.
-            let isRightShard = frame.method == KeyList.question || settings.map.shard(of: payload.entity) == frame.shard
+            // The caller may have located an entity that this node does not know yet.
+            let isRightShard =
+                frame.method == KeyList.question || knownShard(of: payload.entity) ?? frame.shard == frame.shard
             guard let shard = shard(frame.shard), isRightShard else {
                 return refuse(frame, to: peer, .notExecuted(.notHere))
             }

@@ -44,6 +44,10 @@ public final class ClusterNode: Sendable {
         /// The most messages between a shard's own entities that follow one input without a commit. With 0, they travel
         /// like those for other shards. Nodes may differ in it.
         public var localMessages = 256
+        /// Nil if all entities are placed by hash. It must be the same on all nodes.
+        public var locator: (any EntityLocator)?
+        /// The most agents in a placement group. With 0, new entities are placed by hash. Nodes may differ in it.
+        public var groupAgents = 1_000
         /// A larger record is logged in fragments. It must be the same on all nodes.
         public var recordBytes = 1 << 20
         /// The size at which a part of a shard's archive is complete. It must be the same on all nodes.
@@ -94,6 +98,7 @@ public final class ClusterNode: Sendable {
     /// The newest shard map that this node knows.
     let currentMap: Mutex<ShardMap>
     let registry = MapQueryState()
+    let sharedDirectory = SharedDirectory()
     let missing: Mutex<MissingNodes> = Mutex(MissingNodes())
     let port: TransportPort
     let founding: Mutex<FoundingFormat>
@@ -130,7 +135,7 @@ public final class ClusterNode: Sendable {
 
     /// The node that leads a shard, as far as this one knows.
     public func leader(of shard: ShardID) -> NodeID? { world.log.leader(of: shard) }
-    public func leader(of entity: EntityID) -> NodeID? { leader(of: settings.map.shard(of: entity)) }
+    public func leader(of entity: EntityID) -> NodeID? { knownShard(of: entity).flatMap { leader(of: $0) } }
 
     /// How many shards a node leads, as far as this one knows.
     public func shardsLed(by node: NodeID) -> Int {
@@ -148,6 +153,7 @@ public final class ClusterNode: Sendable {
     /// Opens the shards that this node hosts. Call it once, before the transport delivers frames.
     public func start(transport: any Transport) {
         adopt(floor: settings.map.floor)
+        updateDirectory(from: settings.map)
         port.open(transport)
         open(settings.map.groups(on: id))
         world.log.start(
@@ -216,7 +222,7 @@ public final class ClusterNode: Sendable {
 
     /// Returns the executor that tasks should prefer to call an entity, or nil if this node does not host it.
     public func executor(of entity: EntityID) -> CallerExecutor? {
-        shard(settings.map.shard(of: entity))?.executor.callers
+        knownShard(of: entity).flatMap(shard)?.executor.callers
     }
 
     func send(_ frame: Frame, to peer: NodeID, on linkClass: LinkClass) -> Bool {
@@ -245,12 +251,10 @@ public final class ClusterNode: Sendable {
 
 // MARK: Calls
 extension ClusterNode {
-    /// Sends a command to an entity, on any node. `complete` is called exactly once, on any loop.
-    public func submit(
-        _ command: any EntityCommand, to entity: EntityID, context: CallContext = CallContext(),
-        complete: @escaping @Sendable (Result<CallReply, CallError>) -> Void
+    func submit(
+        _ command: any EntityCommand, to entity: EntityID, on shardID: ShardID, _ context: CallContext,
+        _ complete: @escaping @Sendable (Result<CallReply, CallError>) -> Void
     ) {
-        let shardID = settings.map.shard(of: entity)
         guard let leader = leader(of: shardID) else { return complete(.failure(.notExecuted(.notConnected))) }
         if leader == id, let shard = shard(shardID) {
             let key = context.key
@@ -303,6 +307,7 @@ extension ClusterNode {
         case .notices(let index, let notices, let retained):
             let batch = EncodedBatch(shard: source, epoch: epoch, index: index, notices: notices)
             events.publish(batch, retained: retained) { peer, frame in _ = self.send(frame, to: peer, on: .bulk) }
+        case .locate(let entity): locate(entity, for: source)
         case .archive(let part): keep(part, of: source)
         case .load(let entity, let location): load(entity, at: location, for: source)
         case .moved(let entity): shard(source)?.enter { $0.input { $0.serveWaiting(for: entity, at: $1) } }

@@ -23,7 +23,10 @@ final class Settling: Sendable {
         shard.enter { [self] shard in
             let earlier = state.withLock { $0.ends[shard.id] }
             let streams = shard.streams(since: earlier)
-            if let streams, earlier == nil { state.withLock { $0.ends[shard.id] = streams.ends } }
+            // A message on a detour has yet to enter the stream whose end must cover it.
+            if let streams, earlier == nil, !shard.hasCommittedDetours {
+                state.withLock { $0.ends[shard.id] = streams.ends }
+            }
             guard streams?.haveArrived ?? true else {
                 // Visit the other shards anyway, so that they record their stream ends now.
                 return look(at: shards.dropFirst()) { _ in complete(false) }

@@ -19,6 +19,7 @@ actor Shard {
     /// Batches of timers that ``resumeTimers()`` fires at once; the loop fires the rest.
     private static let catchUpRounds = 1_000
     private var isPerforming = false
+    private var directoryChanges = 0
 
     init(_ id: ShardID, executor: ShardExecutor, node: ClusterNode, clock: any NodeClock) {
         self.id = id
@@ -64,6 +65,7 @@ actor Shard {
     func input(_ feed: (ShardCore, Instant) -> Void) {
         guard let core, let node else { return }
         let now = clock.now
+        if let directory = node.sharedDirectory.changed(since: &directoryChanges) { core.directory = directory }
         // Adopt the format before the input, which may need it, and again afterwards, because the input may have made
         // this replica the leader.
         let format = node.format
@@ -158,6 +160,8 @@ actor Shard {
             $0.upperBound > ArchiveSeries(part: $0.lowerBound).firstPart
         }
     }
+
+    var hasCommittedDetours: Bool { core?.hasCommittedDetours ?? false }
 
     var history: ShardHistory { core?.state.history ?? ShardHistory() }
 

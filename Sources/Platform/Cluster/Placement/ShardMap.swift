@@ -83,6 +83,7 @@ public struct ShardMap: Sendable, Equatable {
     /// Whether a group with this number exists. A peer can send any number.
     public func has(_ group: ShardID) -> Bool { group.number < places.count }
 
+    /// Returns the shard by hash. For a queue or agent, use ``ClusterNode/knownShard(of:)``.
     public func shard(of entity: EntityID) -> ShardID {
         switch entity.kind {
         case .cluster: meta

@@ -8,7 +8,11 @@ struct LocalMessages {
     /// Soft messages that exceeded the bound of an earlier input.
     var deferred: ArraySlice<Outgoing> = []
     /// The messages after the mark of the shard's stream to itself, including those of uncommitted records.
-    var streamed: ArraySlice<StreamMessage> = []
+    private(set) var streamed: ArraySlice<StreamMessage> = []
+    /// The number of those messages for each queue and agent.
+    private(set) var streamedTargets: [EntityID: Int] = [:]
+    /// The entities for which ``ShardEffect/locate(_:)`` was requested since the last tick.
+    var locating: Set<EntityID> = []
     /// The messages that follow from the current input. These two lists are empty between inputs.
     var new: [Outgoing] = []
     var afterOthers: ArraySlice<Outgoing> = []
@@ -23,7 +27,15 @@ struct LocalMessages {
         if message.delivery == .afterLocalMessages { afterOthers.append(message) } else { new.append(message) }
     }
 
+    mutating func addStreamed(_ message: StreamMessage) {
+        streamed.append(message.withoutRoute)
+        if message.target.kind.isPlaceable { streamedTargets[message.target, default: 0] += 1 }
+    }
+
     mutating func dropFirstStreamed() {
+        if let target = streamed.first?.target, let count = streamedTargets[target] {
+            streamedTargets[target] = count > 1 ? count - 1 : nil
+        }
         // An empty slice would retain its storage.
         if streamed.count > 1 { streamed.removeFirst() } else { streamed = [] }
     }

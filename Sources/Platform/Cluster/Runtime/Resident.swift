@@ -90,6 +90,7 @@ extension ShardCore {
         repeatSoftMessages(at: clock)
         ticks += 1
         giveUpOldOrphans()
+        resumeDetours(at: clock)
         resumeRecoveries(at: clock)
         publishBacklog(at: clock)
         expireFeed(at: clock)

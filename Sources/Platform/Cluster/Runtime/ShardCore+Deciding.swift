@@ -63,12 +63,12 @@ extension ShardCore {
         // Any other record is sealed at once, so it cannot take the receivers' decisions.
         let mayDeliver = deliversLocally && record.cause == .work
         for message in decision.outgoing {
-            if mayDeliver, settings.map.shard(of: message.target) == settings.id {
+            if mayDeliver, knownShard(of: message.target) == settings.id {
                 local.add(message)
                 continue
             }
             switch message.delivery {
-            case .logged: record.outgoing.append(StreamMessage(message))
+            case .logged: record.outgoing.append(routed(message))
             case .soft: releases.append(.soft(message))
             case .confirmed: confirmed.append(.soft(message))
             case .afterLocalMessages: break

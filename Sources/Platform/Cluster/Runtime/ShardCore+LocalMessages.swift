@@ -54,11 +54,10 @@ extension ShardCore {
     private func deliverNext(_ position: inout Int, at clock: Instant) -> Bool {
         if let message = local.deferred.popFirst() {
             deliverSoft(message, at: clock)
-        } else if let message = local.streamed.first {
+        } else if !local.streamed.isEmpty {
             // New messages must not overtake the stream. If they waited for it instead, a busy shard's stream would
             // never be empty again. The mark cannot be committed before the message, because both are in this log.
-            guard canReceive(for: message.target) else { return false }
-            takeInOrder(message, .init(shard: settings.id, sequence: (overlay.marks[settings.id] ?? 0) + 1), at: clock)
+            return takeFirstStreamed(at: clock)
         } else if position < local.new.count {
             let message = local.new[position]
             if message.delivery == .logged {
@@ -87,7 +86,7 @@ extension ShardCore {
         var record = ShardRecord(time: now(clock))
         for message in messages {
             if message.delivery == .logged {
-                record.outgoing.append(StreamMessage(message))
+                record.outgoing.append(routed(message))
             } else if local.deferred.count < LocalMessages.deferredLimit {
                 local.deferred.append(message)
             } else {

@@ -25,8 +25,8 @@ extension ShardCore {
         let number = pending[place].record.number
         overlay.note(decided, number: number, stubs: state.history.stubs)
         for change in decided.changes { active(change.entity)?.logged(as: number, time: change.time) }
-        for message in decided.outgoing where settings.map.shard(of: message.target) == settings.id {
-            local.streamed.append(message)
+        for message in decided.outgoing where message.shard(in: settings.map) == settings.id {
+            local.addStreamed(message)
         }
         pending[place].record.join(decided)
         pending[place].releases.join(releases)
@@ -218,7 +218,7 @@ extension ShardCore {
         if case .peer(let shard, _) = record.cause { targets = [shard] }
         if case .peers(let epochs) = record.cause { targets = state.streams.targets(among: epochs) }
         for message in record.outgoing {
-            let target = settings.map.shard(of: message.target)
+            let target = message.shard(in: settings.map)
             let place = targets.insertionIndex(of: target)
             if place == targets.count || targets[place] != target { targets.insert(target, at: place) }
         }
@@ -248,7 +248,7 @@ extension ShardCore {
         overlay = ShardOverlay(over: state)
         if settings.planted == .loseTimersOnHandOff, state.epoch != 0 { forgetTimers() }
         if settings.planted == .forgetOutbox, state.epoch != 0 { state.streams.forgetOutboxes() }
-        local.streamed = state.streams.unreceived(within: settings.id)
+        for message in state.streams.unreceived(within: settings.id) { local.addStreamed(message) }
         if state.epoch == 0 {
             append(ShardRecord(time: now(clock), cause: .genesis(epoch: settings.newEpoch)), releases: [])
         }

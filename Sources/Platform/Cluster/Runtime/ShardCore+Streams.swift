@@ -21,7 +21,8 @@ extension ShardCore {
                 continue
             }
             guard sequence == mark + 1 else { break }
-            guard canReceive(for: message.target) else { break }
+            let isOwn = payload.source == settings.id
+            guard isOwn ? canTakeStreamed(for: message.target) : canReceive(for: message.target) else { break }
             take(message, .init(shard: payload.source, sequence: sequence), at: clock)
         }
         let count = (unmarked[payload.source] ?? 0) + payload.messages.count
@@ -132,7 +133,7 @@ extension ShardCore {
         }
     }
 
-    /// Reconciles with the recovered shards whose record was too large for an older format.
+    /// Reconciles with the recovered shards that had to wait for the directory, or for a newer format.
     func resumeRecoveries(at clock: Instant) {
         guard isLeading, overlay.format >= .v25, !overlay.postponed.isEmpty else { return }
         for (shard, epoch) in exchange(&overlay.postponed, with: [:]).sorted(by: { $0.key < $1.key }) {
@@ -168,6 +169,7 @@ extension ShardCore {
             return
         }
         if isAlone { overlay.disputes[shard] = nil }
+        if isRecovery, !canReconcile { return overlay.postponed[shard] = newEpoch }
         var record = ShardRecord(time: now(clock), cause: .peer(shard, epoch: newEpoch))
         var releases: [Release] = []
         var confirmed: [Release] = []
@@ -219,6 +221,10 @@ extension ShardCore {
 
     func takeInOrder(_ message: StreamMessage, _ place: ShardRecord.StreamPlace?, at clock: Instant) {
         var record = record(of: place, at: clock)
+        if place?.shard == settings.id, let target = knownShard(of: message.target), target != settings.id {
+            record.outgoing = [message.routed(to: target, in: settings.map)]
+            return append(record, releases: [])
+        }
         guard isOffline(message.target) else { return deliver(message, in: record) }
         record.history = [.hold(message)]
         append(record, releases: [])

@@ -40,6 +40,7 @@ final class ShardCore {
         var work = WorkCounters()
         /// See ``ClusterNode/Settings/localMessages``.
         var localMessages = 0
+        var hasLocator = false
     }
 
     /// The log operations that the core uses.
@@ -141,6 +142,8 @@ final class ShardCore {
     var pending: ArraySlice<Pending> = []
     var draft: Draft?
     var local = LocalMessages()
+    /// The node's directory, which is constant during an input. Replicas differ in it, so applying must not read it.
+    var directory = EntityDirectory()
     /// The number of unacknowledged messages received from each shard.
     var unmarked: [ShardID: Int] = [:]
     var softRepeats = SoftRepeats()
@@ -277,7 +280,8 @@ final class ShardCore {
 
     /// Handles a soft message. It is decided like any command, but gets no reply.
     func soft(_ entity: EntityID, method: UInt16, _ payload: [UInt8], at clock: Instant) {
-        guard isLeading, settings.map.shard(of: entity) == settings.id, !isOffline(entity), let cell = cell(entity)
+        guard isLeading, knownShard(of: entity) ?? settings.id == settings.id, !isOffline(entity),
+            let cell = cell(entity)
         else { return }
         process(entity, cell, .bytes(method: method, payload), ShardRecord(time: now(clock)))
     }
@@ -323,6 +327,7 @@ final class ShardCore {
         var context = DecisionContext(
             now: now(clock), random: random, shardCount: settings.map.shardCount, planted: settings.planted,
             sealer: settings.sealer, format: overlay.format)
+        context.directory = directory
         if deliversLocally { context.localShard = settings.id }
         return context
     }

@@ -8,6 +8,8 @@ enum ShardEffect {
     /// Requests ``ShardCore/logAnnouncedEpochs(at:)`` after the work that is already queued.
     case logAnnouncedEpochs
     case soft(Outgoing)
+    /// Find or pin this entity's shard, then call ``ShardCore/takeStreamed(at:)``.
+    case locate(EntityID)
     case notices(index: UInt64, NoticeList, retained: [UInt8])
     /// A part of the archive is complete. It must be written before the log is truncated.
     case archive(ArchivePart)

@@ -160,7 +160,11 @@ struct ShardRecord: WireValue, Equatable {
         writer.writeCount(forgotten.count)
         for owner in forgotten { writer.write(owner) }
         writer.write(check)
-        if !history.isEmpty { writer.write(history) }
+        let hasRoutes = outgoing.contains { $0.route != nil }
+        if !history.isEmpty || hasRoutes { writer.write(history) }
+        guard hasRoutes else { return }
+        writer.require(.v25)
+        for message in outgoing { writer.writeVariable(message.route.map { UInt64($0.number) + 1 } ?? 0) }
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
@@ -187,7 +191,18 @@ struct ShardRecord: WireValue, Equatable {
         check = try reader.readOptional()
         guard reader.remaining > 0 else { return }
         history = try reader.readList()
-        guard !history.isEmpty else { throw .trailingBytes(1) }
+        guard !history.isEmpty || reader.remaining > 0 else { throw .trailingBytes(1) }
+        if reader.remaining > 0 { try readRoutes(from: &reader) }
+    }
+
+    private mutating func readRoutes(from reader: inout ByteReader) throws(WireError) {
+        let remaining = reader.remaining
+        for index in outgoing.indices {
+            let number = try reader.readVariable()
+            guard number <= ShardMap.groupLimit else { throw .unknownTag("route of a message", Int(clamping: number)) }
+            if number > 0 { outgoing[index].route = ShardID(UInt32(number - 1)) }
+        }
+        guard outgoing.contains(where: { $0.route != nil }) else { throw .trailingBytes(remaining) }
     }
 }
 

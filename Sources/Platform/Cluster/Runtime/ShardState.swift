@@ -119,7 +119,7 @@ struct ShardOverlay {
     var idle = IdleCandidates()
     /// Evicted entities that no replica could read recently.
     var unreadable: Set<EntityID> = []
-    /// The new epochs of recovered shards whose reconciliation waits for format 25.
+    /// The new epochs of recovered shards whose reconciliation waits for format 25, or for the directory.
     var postponed: [ShardID: UInt64] = [:]
     /// The permit under which a backlog of evicted entities is being deleted, and its last tick.
     var deletion: (permit: RetentionPermit, until: Int)?

@@ -95,7 +95,7 @@ struct ShardStreams {
         if planted != .markNotInEntry { for mark in record.marks { marks[mark.shard] = mark.sequence } }
         for trim in record.trims { outboxes[trim.shard]?.drop(upTo: trim.sequence) }
         for message in record.outgoing {
-            outboxes[map.shard(of: message.target), default: Outbox()].messages.append(message)
+            outboxes[message.shard(in: map), default: Outbox()].messages.append(message.withoutRoute)
         }
     }
 

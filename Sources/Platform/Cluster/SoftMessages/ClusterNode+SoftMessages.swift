@@ -13,7 +13,15 @@ extension ClusterNode {
     private static let ticksPerSoftCheck = 4
 
     func deliver(_ message: Outgoing, from source: ShardID) {
-        let target = settings.map.shard(of: message.target)
+        if let target = knownShard(of: message.target) { return deliver(message, from: source, to: target) }
+        locate(message.target) { [weak self] target in
+            guard let self else { return }
+            if let target { return deliver(message, from: source, to: target) }
+            reportLoss(on: Set(settings.map.shards.map { SoftOutbox.Route(source: source, target: $0) }))
+        }
+    }
+
+    private func deliver(_ message: Outgoing, from source: ShardID, to target: ShardID) {
         let route = SoftOutbox.Route(source: source, target: target)
         guard let leader = leader(of: target) else { return reportLoss(on: [route]) }
         if leader == id, let shard = shard(target) {

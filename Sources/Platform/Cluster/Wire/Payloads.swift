@@ -83,6 +83,19 @@ struct StreamMessage: WireValue, Equatable {
     var target: EntityID
     var method: UInt16
     var payload: [UInt8]
+    /// The shard whose stream takes the message, unless it is that of the target's hash. Only a ``ShardRecord`` has and
+    /// encodes it.
+    var route: ShardID?
+
+    var withoutRoute: StreamMessage { StreamMessage(target: target, method: method, payload: payload) }
+
+    func shard(in map: ShardMap) -> ShardID { route ?? map.shard(of: target) }
+
+    func routed(to shard: ShardID, in map: ShardMap) -> StreamMessage {
+        var message = self
+        message.route = shard == map.shard(of: target) ? nil : shard
+        return message
+    }
 
     init(_ message: Outgoing) { self.init(target: message.target, method: message.method, payload: message.payload) }
 
