@@ -368,10 +368,9 @@ struct AgentTurn {
 
     /// Handles a shard that lost its state: slots of its queues end, and its conversations will send no codes.
     private mutating func recovered(_ shard: ShardID) {
-        let count = context.shardCount
         for slot in state.slots {
-            let queueLost = slot.queue.entity.shard(of: count) == shard
-            let conversationLost = slot.ticket.conversation.entity.shard(of: count) == shard
+            let queueLost = context.shard(of: slot.queue.entity) == shard
+            let conversationLost = context.shard(of: slot.ticket.conversation.entity) == shard
             switch slot.state {
             case .awarded(let reservation): if queueLost { log(.awardDropped(reservation: reservation)) }
             case .reserved(let work, _):

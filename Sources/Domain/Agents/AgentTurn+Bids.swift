@@ -28,7 +28,7 @@ extension AgentTurn {
 
     private var areQueuesLocal: Bool {
         guard let shard = context.localShard else { return false }
-        return soft.audience(state, at: context.now).allSatisfy { $0.entity.shard(of: context.shardCount) == shard }
+        return soft.audience(state, at: context.now).allSatisfy { context.shard(of: $0.entity) == shard }
     }
 
     private func isInHand(_ ticket: Ticket) -> Bool { state.slots.contains { $0.ticket == ticket } }
@@ -187,8 +187,8 @@ extension AgentTurn {
 
     /// Repeats `available` and `status?` to the queues on these shards, even if the agent is off queue.
     mutating func repeatMessages(to shards: [ShardID]) {
-        let count = context.shardCount
-        let isMeant = { (queue: QueueID) in shards.contains(queue.entity.shard(of: count)) }
+        let context = context
+        let isMeant = { (queue: QueueID) in shards.contains(context.shard(of: queue.entity)) }
         let queues = soft.audience(state, at: context.now).filter(isMeant)
         if !queues.isEmpty { announce(to: queues) }
         for slot in state.slots where isMeant(slot.queue) {

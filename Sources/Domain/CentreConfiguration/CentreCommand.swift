@@ -26,6 +26,8 @@ public struct CentreChange: Sendable, Equatable, WireValue {
         case worktype(String, Worktype?)
         /// Since format 24.
         case workbin(String, Workbin?)
+        /// Only the configuration entity writes it, and only once for an id. Since format 25.
+        case placement(EntityID, EntityPlacement)
     }
 
     public let version: UInt64
@@ -66,6 +68,7 @@ extension CentreChange.What {
         case .rules(let id, _): id.name
         case .worktype(let id, _): "worktype/\(id)"
         case .workbin(let id, _): "workbin/\(id)"
+        case .placement(let entity, _): "placement/\(entity)"
         }
     }
 
@@ -89,7 +92,7 @@ extension CentreChange.What {
         case .rules(_, let record): record == nil
         case .worktype(_, let document): document == nil
         case .workbin(_, let document): document == nil
-        case .members, .utilization, .organization, .agentInGroups: false
+        case .members, .utilization, .organization, .agentInGroups, .placement: false
         }
     }
 }
@@ -163,6 +166,11 @@ extension CentreChange.What: WireValue {
             writer.write(UInt8(16))
             writer.write(id)
             writer.write(document)
+        case .placement(let entity, let placement):
+            writer.require(.v25)
+            writer.write(UInt8(17))
+            writer.write(entity)
+            writer.write(placement)
         }
     }
 
@@ -186,6 +194,7 @@ extension CentreChange.What: WireValue {
         case 14: self = .rules(try reader.read(), try reader.readOptional())
         case 15: self = .worktype(try reader.readString(), try reader.readOptional())
         case 16: self = .workbin(try reader.readString(), try reader.readOptional())
+        case 17: self = .placement(try reader.read(), try reader.read())
         case let tag: throw .unknownTag("centre change", Int(tag))
         }
     }
@@ -205,6 +214,9 @@ public enum CentreCommand: EntityCommand, Equatable {
     case batch([CentreChange], ChangeAuthor)
     /// Asks whether a record still uses the ``RuleDataState`` with this key. Since format 24.
     case reviewRuleData(String, stored: Instant)
+    /// Returns the shard of a queue or agent. For an unused id it replies `unknown`, or with `pins` assigns the shard
+    /// of the hash. Since format 25.
+    case locate(EntityID, pins: Bool)
 
     /// Returns the command that writes a document, with its author if the cluster's format can carry one.
     public static func put(
@@ -218,7 +230,10 @@ public enum CentreCommand: EntityCommand, Equatable {
     public static var method: UInt16 { 1 }
 
     public var isRead: Bool {
-        if case .changes = self { true } else { false }
+        switch self {
+        case .changes, .locate(_, pins: false): true
+        default: false
+        }
     }
 
     public func encode(into writer: inout ByteWriter) {
@@ -250,6 +265,11 @@ public enum CentreCommand: EntityCommand, Equatable {
             writer.write(UInt8(7))
             writer.write(key)
             writer.write(stored)
+        case .locate(let entity, let pins):
+            writer.require(.v25)
+            writer.write(UInt8(8))
+            writer.write(entity)
+            writer.write(pins)
         }
     }
 
@@ -262,6 +282,7 @@ public enum CentreCommand: EntityCommand, Equatable {
         case 5: self = .attributedPut(try reader.read(), expected: try reader.readOptionalNumber(), try reader.read())
         case 6: self = .batch(try reader.readList(limit: CentreState.batchLimit), try reader.read())
         case 7: self = .reviewRuleData(try reader.readString(), stored: try reader.readInstant())
+        case 8: self = .locate(try reader.read(), pins: try reader.readFlag())
         case let tag: throw .unknownTag("centre command", Int(tag))
         }
     }
@@ -280,6 +301,8 @@ public enum CentreReply: EntityMessage, Equatable {
     /// A page of changes after the requested version; the next request continues from `upTo`. `origin` identifies the
     /// log. If it differs, documents that only the cache has were lost with the old log, not removed.
     case changes([CentreChange], upTo: UInt64, origin: UInt64)
+    /// Since format 25.
+    case located(ShardID)
 
     /// One broken reference: a JSON pointer into the document and what is wrong there.
     public struct Reference: WireValue, Equatable {
@@ -322,6 +345,10 @@ public enum CentreReply: EntityMessage, Equatable {
             writer.write(changes)
             writer.write(version)
             writer.write(origin)
+        case .located(let shard):
+            writer.require(.v25)
+            writer.write(UInt8(7))
+            writer.write(shard.number)
         }
     }
 
@@ -337,6 +364,7 @@ public enum CentreReply: EntityMessage, Equatable {
             self = .changes(
                 try reader.readList(limit: 200_000), upTo: try reader.read(UInt64.self),
                 origin: try reader.read(UInt64.self))
+        case 7: self = .located(ShardID(try reader.read(UInt32.self)))
         case let tag: throw .unknownTag("centre reply", Int(tag))
         }
     }

@@ -37,7 +37,9 @@ extension CentreState {
     }
 
     static func fitOneRecord(_ changes: [CentreChange.What], _ entries: [ConfigurationAuditEntry]) -> Bool {
-        let events: Int = changes.reduce(0) { $0 + CentreChange(version: 0, what: $1).encoded.count }
+        let events: Int = changes.reduce(0) {
+            $0 + CentreChange(version: 0, what: $1).encoded.count + $1.placementBytes
+        }
         return entries.reduce(events) { $0 + $1.encoded.count + bytesPerEntry } <= auditedBytesLimit
     }
 
@@ -71,6 +73,7 @@ extension CentreState {
         case .rules(let id, _): rules[id].map { .rules(id, $0.document.withoutHistory) }
         case .worktype(let id, _): worktypes[id].map { .worktype(id, $0.document) }
         case .workbin(let id, _): workbins[id].map { .workbin(id, $0.document) }
+        case .placement: nil
         }
     }
 
@@ -82,7 +85,8 @@ extension CentreState {
         case .rules(let id, _): rules[id]?.document.division
         case .worktype(let id, _): worktypes[id]?.document.division
         case .workbin(let id, _): workbins[id]?.document.division
-        case .skill, .group, .utilization, .organization, .schedule, .treatment, .eventType, .wrapUpCode: nil
+        case .skill, .group, .utilization, .organization, .schedule, .treatment, .eventType, .wrapUpCode, .placement:
+            nil
         }
     }
 

@@ -91,6 +91,7 @@ extension CentreState {
         let (documents, newVersion) = (changes.map(\.what), nextVersion(at: context.now))
         var (next, logged, broken) = (self, [CentreChange](), [CentreReply.Reference]())
         for what in documents {
+            logged += next.place(what, version: newVersion, in: context)
             logged += next.events(for: what, version: newVersion)
             broken += next.stage(what, version: newVersion)
         }

@@ -10,6 +10,7 @@ extension CentreState {
         case .batch(let changes, let author): batch(changes, by: author, in: context)
         case .changes(let since): Decision(changes(since: since))
         case .reviewRuleData(let key, let stored): reviewRuleData(key, stored: stored)
+        case .locate(let entity, let pins): locate(entity, pins: pins, in: context)
         case .due, .recovered: Decision(.done)
         }
     }
@@ -28,11 +29,12 @@ extension CentreState {
         let change = CentreChange(version: nextVersion(at: now), what: what)
         let reply: CentreReply = removes ? .removed : .stored(version: change.version, created: current == nil)
         var next = self
+        let placed = next.place(what, version: change.version, in: context)
         let logged = events(for: what, version: change.version)
         for event in logged { next.apply(event, at: now) }
         let entries = auditEntries(of: [what], resultingIn: next, by: author)
         return Decision(
-            reply, events: logged, after: next, notices: entries.map { $0.notice(at: now) },
+            reply, events: placed + logged, after: next, notices: entries.map { $0.notice(at: now) },
             archived: context.format >= .v24 ? entries.map { Archived(at: now, $0.encoded) } : [])
     }
 
@@ -68,6 +70,7 @@ extension CentreState {
         case .rules(let id, _): rules[id]?.version
         case .worktype(let id, _): worktypes[id]?.version
         case .workbin(let id, _): workbins[id]?.version
+        case .placement: nil
         }
     }
 
@@ -89,6 +92,7 @@ extension CentreState {
         case .rules(let id, let record): rules[id]?.document == record
         case .worktype(let id, let document): worktypes[id]?.document == document
         case .workbin(let id, let document): workbins[id]?.document == document
+        case .placement: false
         case .agentInGroups(let id, let document, let names):
             agents[id]?.document == document && groups(of: id) == names.sorted()
         }
@@ -114,6 +118,7 @@ extension CentreState {
             return queues.filter { $0.value.document.wrapUpCodes.contains(id) }.map(\.key).sorted()
                 .prefix(20).map { .init("", "queue \($0) names it") }
         case .utilization, .organization, .eventType, .wrapUpCode, .worktype, .workbin: return []
+        case .placement: return [.init("", "only the cluster chooses the shard of a queue or agent")]
         case .rules(let id, let record): return brokenReferences(of: id, record)
         case .schedule(let id, let document): return document == nil ? lines(openBy: id) + queues(callingBy: id) : []
         case .serviceLine(let id, let line): return line.map { missing(in: $0, id) } ?? []
@@ -210,7 +215,7 @@ extension CentreState {
             case .group(let name, _): indexes.queuesOfGroup[name]
             case .agentInGroups(_, _, let names): Array(Set(names.flatMap { indexes.queuesOfGroup[$0] }))
             case .skill, .agent, .utilization, .organization, .schedule, .serviceLine, .treatment, .eventType,
-                .wrapUpCode, .rules, .worktype, .workbin:
+                .wrapUpCode, .rules, .worktype, .workbin, .placement:
                 []
             }
         guard !touched.isEmpty else { return [] }

@@ -6,6 +6,8 @@ extension CentreState {
         var groupsOfAgent = ReverseIndex<AgentID, String>()
         var queuesOfGroup = ReverseIndex<String, QueueID>()
         var agentsOfSubject = ReverseIndex<String, AgentID>()
+        var agentsInDivision: [String: Int] = [:]
+        var placementGroups: [String: PlacementGroup] = [:]
     }
 
     /// The queues of which an agent is a member, in order of their ids.
@@ -23,12 +25,18 @@ extension CentreState {
 
     mutating func store(queue id: QueueID, _ new: QueueSettings?, _ version: UInt64) {
         let old = queues[id]?.document
+        countInGroup(id.entity, before: old != nil, after: new != nil)
         indexes.queuesOfGroup.update(id, from: old?.routing.method.groups, to: new?.routing.method.groups)
         queues[id] = new.map { Versioned(version: version, document: $0) }
     }
 
     mutating func store(agent id: AgentID, _ new: AgentSettings?, _ version: UInt64) {
         let old = agents[id]?.document
+        countInGroup(id.entity, before: old != nil, after: new != nil)
+        if let division = old?.division, let count = indexes.agentsInDivision[division] {
+            indexes.agentsInDivision[division] = count > 1 ? count - 1 : nil
+        }
+        if let division = new?.division { indexes.agentsInDivision[division, default: 0] += 1 }
         indexes.agentsOfSubject.update(id, from: old?.subject.map { [$0] }, to: new?.subject.map { [$0] })
         agents.set(id, to: new.map { Versioned(version: version, document: $0) }, version: version)
     }

@@ -2,15 +2,18 @@ public import Primitives
 
 extension CentreState {
     /// The newest version of the state's encoding.
-    static let stateVersion: UInt8 = 4
+    static let stateVersion: UInt8 = 5
 
     /// Version 1: every document and every removal with its version, each kind by id.
     /// Version 2 (format 24) starts with the organization's settings, and is used once they have been written.
     /// Version 3 (format 24) adds schemas and tables after those settings, and is used while there are any.
     /// Version 4 (format 24) adds worktypes and workbins after those, likewise.
+    /// Version 5 (format 25) adds placements after those, likewise.
     public func encodeState(into writer: inout ByteWriter) {
         let hasWork = !worktypes.isEmpty || !workbins.isEmpty
-        let stateVersion: UInt8 = hasWork ? 4 : !rules.isEmpty ? 3 : organization.version > 0 ? 2 : 1
+        let placed = placements.entries
+        let withoutPlacements: UInt8 = hasWork ? 4 : !rules.isEmpty ? 3 : organization.version > 0 ? 2 : 1
+        let stateVersion = placed.isEmpty ? withoutPlacements : 5
         writer.write(stateVersion)
         if stateVersion >= 2 {
             writer.writeVariable(organization.version)
@@ -21,6 +24,7 @@ extension CentreState {
             Self.write(worktypes, into: &writer) { $1.write($0) }
             Self.write(workbins, into: &writer) { $1.write($0) }
         }
+        if stateVersion >= 5 { Self.write(placed, into: &writer) { $1.write($0) } }
         writer.writeVariable(version)
         writer.writeVariable(origin)
         Self.write(skills, into: &writer) { $1.write($0) }
@@ -76,8 +80,11 @@ extension CentreState {
         if stateVersion >= 4 {
             worktypes = try Self.read(&reader) { (reader) throws(WireError) in try reader.read(Worktype.self) }
             workbins = try Self.read(&reader) { (reader) throws(WireError) in try reader.read(Workbin.self) }
-            if worktypes.isEmpty, workbins.isEmpty { throw .unknownTag("number of worktypes and workbins", 0) }
+            if worktypes.isEmpty, workbins.isEmpty, stateVersion == 4 {
+                throw .unknownTag("number of worktypes and workbins", 0)
+            }
         }
+        if stateVersion >= 5 { try readPlacements(from: &reader) }
         version = try reader.readVariable()
         origin = try reader.readVariable()
         skills = try Self.read(&reader) { (reader) throws(WireError) in try reader.read(SkillDocument.self) }
@@ -107,6 +114,16 @@ extension CentreState {
             removed[what.name] = Versioned(version: version, document: what)
         }
         buildIndexes()
+    }
+
+    private mutating func readPlacements(from reader: inout ByteReader) throws(WireError) {
+        let all: [EntityID: Versioned<EntityPlacement>] = try Self.read(&reader) { (reader) throws(WireError) in
+            try reader.read(EntityPlacement.self)
+        }
+        guard !all.isEmpty else { throw .unknownTag("number of placements", 0) }
+        for (id, stored) in all.sorted(by: { $0.key < $1.key }) {
+            store(placement: stored.document, of: id, stored.version)
+        }
     }
 
     private static func read<ID: Hashable & WireValue, Document>(

@@ -53,6 +53,8 @@ public struct CentreState: Entity, Equatable {
     var membershipVersions = BucketedMap<AgentID, UInt64>()
     /// Tombstones by name, so that a cache learns of a removal however late it fetches.
     var removed: [String: Versioned<CentreChange.What>] = [:]
+    /// A queue or agent without an entry is on the shard of its hash.
+    var placements = BucketedMap<EntityID, Versioned<EntityPlacement>>()
     var indexes = Indexes()
 
     public init(key: String) {}
@@ -90,6 +92,7 @@ public struct CentreState: Entity, Equatable {
         case .rules(let id, let record): rules[id] = record.map { Versioned(version: version, document: $0) }
         case .worktype(let id, let new): worktypes[id] = new.map { Versioned(version: version, document: $0) }
         case .workbin(let id, let new): workbins[id] = new.map { Versioned(version: version, document: $0) }
+        case .placement(let entity, let placement): store(placement: placement, of: entity, version)
         case .agentInGroups(let id, let document, let names):
             store(agent: id, document, version)
             for name in Set(names).symmetricDifference(groups(of: id)).sorted() {
@@ -190,6 +193,7 @@ public struct CentreState: Entity, Equatable {
         add(rules) { .rules($0, $1) }
         add(worktypes) { .worktype($0, $1) }
         add(workbins) { .workbin($0, $1) }
+        add(placements.candidates(after: since)) { .placement($0, $1) }
         all.append(CentreChange(version: utilization.version, what: .utilization(utilization.document)))
         all.append(CentreChange(version: organization.version, what: .organization(organization.document)))
         return all.filter { $0.version > since }.sorted { ($0.version, $0.what.name) < ($1.version, $1.what.name) }

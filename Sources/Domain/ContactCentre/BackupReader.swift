@@ -99,7 +99,8 @@ public struct BackupReader: Sendable {
         let since = UInt64(place.after) ?? 0
         let (changes, version, _) = try await system.centre.changes(since: since)
         guard !changes.isEmpty else { return ([], BackupPlace(node.format >= .v24 ? .ruleData : .conversations)) }
-        let records = changes.filter { !$0.what.isRemoval }.map {
+        // The restoring cluster has its own shards, and places the entities again.
+        let records = changes.filter { !$0.what.isRemoval && !$0.what.isPlacement }.map {
             BackupRecord(.document, id: $0.what.name, content: $0.what.encoded)
         }
         return (records, BackupPlace(.documents, after: "\(version)"))

@@ -79,7 +79,7 @@ public final class ConfigurationCache: Sendable {
             return (led.subtracting(state.led), state.copy)
         }
         guard !new.isEmpty, copy.version > 0 else { return }
-        configureChanged(CentreState(key: CentreState.key), copy) { new.contains(map.shard(of: $0)) }
+        configureChanged(CentreState(key: CentreState.key), copy) { node.knownShard(of: $0).map(new.contains) ?? false }
     }
 
     /// Configures the queues with callable hours again after the system's zone data has changed.
@@ -123,7 +123,7 @@ public final class ConfigurationCache: Sendable {
         if again { fetch() }
     }
 
-    private static func reply<Reply: EntityMessage>(_ answer: CallReply, as type: Reply.Type) -> Reply? {
+    static func reply<Reply: EntityMessage>(_ answer: CallReply, as type: Reply.Type) -> Reply? {
         switch answer {
         case .typed(let message): message as? Reply
         case .bytes(let bytes): try? Reply(decoding: bytes)
@@ -140,13 +140,21 @@ public final class ConfigurationCache: Sendable {
             // There may be more changes than fit into one reply.
             state.needsRefetch = true
             for change in changes { state.copy.apply(change, at: .zero) }
+            // Under the lock, so that the directory has every entity of `current`.
+            addToDirectory(changes, of: state.copy)
             return (before, state.copy)
         }
-        guard before.version != after.version else { return }
+        guard before.version != after.version else { return node.markDirectoryLoaded() }
         configureChanged(before, after) { _ in true }
         let deleted = Set(after.deletedAgents.filter { $0.value > before.version }.keys)
         if !deleted.isEmpty { state.withLock { $0.observer }?(deleted) }
         lines.announce(after)
+    }
+
+    private func addToDirectory(_ changes: [CentreChange], of centre: CentreState) {
+        let count = node.settings.map.shardCount
+        let entities = changes.compactMap(\.what.placedEntity)
+        node.addToDirectory(entities.compactMap { id in centre.shard(of: id, among: count).map { (id, $0) } })
     }
 
     private func configureChanged(_ before: CentreState, _ after: CentreState, where concerns: (EntityID) -> Bool) {
@@ -204,7 +212,7 @@ public final class ConfigurationCache: Sendable {
     /// Returns whether this node leads the entity. If not, it configures the whole shard when it leads it again, even
     /// if no poll has seen the interruption.
     private func claim(_ entity: EntityID) -> Bool {
-        let shard = node.settings.map.shard(of: entity)
+        guard let shard = node.knownShard(of: entity) else { return false }
         if node.leader(of: shard) == node.id { return true }
         state.withLock { _ = $0.led.remove(shard) }
         return false

@@ -86,6 +86,7 @@ package struct ConversationTurn {
         case .reportDelivery(let report): return reportDelivery(report)
         case .due: expireLeaseIfDue()
         case .claimKey: break
+        case .propose(let id): return state.reply(toProposal: id)
         case .identify(let customer): return link(to: customer, isVerified: true)
         case .claim(let customer): return link(to: customer, isVerified: false)
         case .unlink(let customer, let names): return unlink(from: customer, dropping: names)
@@ -359,13 +360,13 @@ package struct ConversationTurn {
     private mutating func recovered(_ shard: ShardID) {
         resendMentions(on: shard)
         for participant in state.participants
-        where participant.queue.entity.shard(of: context.shardCount) == shard {
+        where context.shard(of: participant.queue.entity) == shard {
             participantLeft(participant, [])
             // The queue may still have the participant's ticket, and no later ticket would replace it.
             let ticket = Ticket(state.id, participant.ticket)
             outgoing.append(.logged(QueueCommand.withdraw(ticket, .callOff), to: participant.queue.key))
         }
-        guard state.isOpen, state.currentQueue.entity.shard(of: context.shardCount) == shard else { return }
+        guard state.isOpen, context.shard(of: state.currentQueue.entity) == shard else { return }
         withdrawn(state.ticket, wasConnected: state.owner != nil, triedDirect: false, [])
     }
 

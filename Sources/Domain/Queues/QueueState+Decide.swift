@@ -357,14 +357,14 @@ struct QueueTurn {
 
     /// Handles a shard that lost its state, and with it its conversations and slots (docs/models/recovery.md).
     private mutating func recovered(_ shard: ShardID) {
-        let count = context.shardCount
-        view.forget { $0.entity.shard(of: count) == shard }
-        view.unconfirmed.formUnion(state.roster.agents.filter { $0.entity.shard(of: count) == shard })
+        let context = context
+        view.forget { context.shard(of: $0.entity) == shard }
+        view.unconfirmed.formUnion(state.roster.agents.filter { context.shard(of: $0.entity) == shard })
         var returning: [QueuedTicket] = []
         for queued in state.tickets.values.sorted(by: { $0.ticket < $1.ticket }) {
-            if queued.ticket.conversation.entity.shard(of: count) == shard {
+            if context.shard(of: queued.ticket.conversation.entity) == shard {
                 close(queued, lost: true, notifiesConversation: false)
-            } else if let attempt = queued.attempt, attempt.agent.entity.shard(of: count) == shard {
+            } else if let attempt = queued.attempt, context.shard(of: attempt.agent.entity) == shard {
                 if queued.isConnected { close(queued, lost: true) } else { returning.append(queued) }
             }
         }

@@ -206,6 +206,8 @@ public struct AssembledNode: Sendable {
             incarnation: incarnation)
         node.life = storage.life
         if let bound = configuration.data.localMessages { node.localMessages = bound }
+        if let limit = configuration.data.groupAgents { node.groupAgents = limit }
+        node.locator = ConfigurationLocator()
         node.feedRetention = configuration.data.feedAge
         node.history.evictAfter = configuration.data.evictAfter
         node.history.retention = configuration.data.conversationAge

@@ -112,6 +112,7 @@ private let root = URL(filePath: #filePath).appending(path: "../../../..").stand
         ("data", "data: {directory: ''}", "data.directory: is empty"),
         ("data", "data: {directory: d, snapshotKiB: 3}", "data.snapshotKiB: is 3"),
         ("data", "data: {directory: d, localMessages: 4097}", "data.localMessages: is 4097"),
+        ("data", "data: {directory: d, groupAgents: 5001}", "data.groupAgents: is 5001"),
         ("data", "data: {directory: d, commitIntervalMilliseconds: 11}", "data.commitIntervalMilliseconds: is 11"),
         ("data", "data: {directory: d, feedDays: 0}", "data.feedDays: is 0"),
         ("data", "data: {directory: d, conversationDays: 0}", "data.conversationDays: is 0"),

@@ -78,6 +78,8 @@ extension GoldenBytes {
           070000000000000010036f6c6400
         centre event worktype (2)
           07000000000000000f036f6c6400
+        centre event placement
+          0700000000000000110303616e6e0500000001016e
         centre command put
           010107656e676c6973680107456e676c69736801010700000000000000
         centre command put (2)
@@ -153,6 +155,8 @@ extension GoldenBytes {
           06010300000000000000010173000161016e0000
         centre command reviewRuleData
           07016b0000ceeeb5400600
+        centre command locate
+          080303616e6e01
         centre reply done
           00
         centre reply stored
@@ -194,6 +198,8 @@ extension GoldenBytes {
           0104536f6c6407000000000000000b04736f6c640007000000000000000c03616e6e080000000000000003416e6e056e
           6f7274680107656e676c6973680a01015b010401010106c1a8a504020103766970020102804a5d050000000001036372
           6d010573616c657301016707000000000000000200000000000000
+        centre reply located
+          0705000000
         state empty
           010000000000000000000000000000000000000000
         state with documents and removals

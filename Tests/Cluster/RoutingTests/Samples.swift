@@ -269,7 +269,7 @@ enum Samples {
         return work
     }
     static let conversationCommands =
-        releasedConversationCommands + channelCommands + linkCommands + protectionCommands + checkedCommands
+        releasedConversationCommands + channelCommands + linkCommands + protectionCommands + checkedCommands + proposals
     private static let releasedConversationCommands: [ConversationCommand] = [
         .follow(inThread, within: .seconds(9)),
         .connected(ticket, connection, attempts: []),
@@ -363,19 +363,21 @@ enum Samples {
         line.menu = [MenuOption(1, "Old"), MenuOption(2, "Sales", options: [final])]
         return line
     }
-    static let centreEvents: [CentreChange] = (changes + [organization, .rules(table, ruleRecord)] + workChanges).map {
-        CentreChange(version: 7, what: $0)
-    }
+    static let placements: [CentreChange.What] = [.placement(ann.entity, .init(shard: ShardID(5), group: "n"))]
+    static let centreEvents: [CentreChange] =
+        (changes + [organization, .rules(table, ruleRecord)] + workChanges + placements).map {
+            CentreChange(version: 7, what: $0)
+        }
     static let centreCommands: [CentreCommand] =
         changes.map { .put($0, expected: 7) } + [.put(changes[0], expected: nil), .changes(since: 3), .due]
         + [.recovered(ShardID(5)), .attributedPut(.skill("s", nil), expected: nil, .init(subject: "a", node: "n"))]
         + [
             CentreCommand.batch([CentreChange(version: 3, what: .skill("s", nil))], .init(subject: "a", node: "n")),
-            CentreCommand.reviewRuleData("k", stored: time),
+            CentreCommand.reviewRuleData("k", stored: time), CentreCommand.locate(ann.entity, pins: true),
         ]
     static let centreReplies: [CentreReply] = [
         .done, .stored(version: 7, created: true), .removed, .unknown, .versionMismatch(current: 7),
         .refused([.init("/skills/0", "there is no skill")]),
-        .changes(Array(centreEvents.prefix(changes.count)), upTo: 7, origin: 2),
+        .changes(Array(centreEvents.prefix(changes.count)), upTo: 7, origin: 2), .located(ShardID(5)),
     ]
 }

@@ -56,7 +56,7 @@ import Testing
 
     private func refusesOtherVersions<E>(_ states: [NamedState<E>]) {
         for named in states {
-            for version in [0, 5, 255] as [UInt8] {
+            for version in [0, E.kind == .centre ? 6 : 5, 255] as [UInt8] {
                 let bytes = [version] + named.state.stateBytes.dropFirst()
                 #expect(throws: WireError.unknownTag("version of the \(E.kind) state", Int(version))) {
                     try E(key: named.key, stateBytes: bytes)

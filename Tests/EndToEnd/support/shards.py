@@ -17,6 +17,8 @@ def _stable_hash(text: str) -> int:
 
 
 def shard_of(stack: Stack, key: str, kind: str = "conversation") -> int:
+    if kind in ("queue", "agent"):
+        return stack.admin.get("/cluster/shards", **{kind: key})["items"][0]["shard"]
     return shard_number(len(stack.admin.get("/cluster/shards")["items"]), key, kind)
 
 

@@ -7,7 +7,8 @@ struct Shards: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Look at shards and their replicas, move them, and choose who leads.",
         subcommands: [
-            ShardsList.self, ShardsShow.self, ShardsMove.self, ShardsTransfer.self, ShardsRebalance.self,
+            ShardsList.self, ShardsShow.self, ShardsGroups.self, ShardsMove.self, ShardsTransfer.self,
+            ShardsRebalance.self,
         ], defaultSubcommand: ShardsList.self)
 
     /// Reads the shards, as all responding nodes report them.

@@ -106,6 +106,7 @@ struct AuditedChangeBody {
         case .eventType: return view(EventTypeRoutes.types)
         case .worktype: return view(WorktypeRoutes.worktypes)
         case .workbin: return view(WorktypeRoutes.workbins)
+        case .placement: return nil
         case .rules(let id, let record): return record.map { RuleBody.audited(id, $0) }
         }
     }

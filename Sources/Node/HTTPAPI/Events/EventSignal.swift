@@ -21,7 +21,7 @@ struct EventSignal: Sendable {
     /// - Parameter entity: nil for all entities.
     init(_ node: ClusterNode, about entity: EntityID?, matching matches: @escaping @Sendable (Notice) -> Bool) {
         let (wakeUps, source) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
-        let shards: Set<ShardID>? = entity.map { [node.settings.map.shard(of: $0)] }
+        let shards: Set<ShardID>? = entity.flatMap { node.knownShard(of: $0) }.map { [$0] }
         reader = node.events.read(shards, about: entity.map { [$0.subject] }, after: nil) { item in
             switch item {
             case .batch(let batch, _): if batch.notices.contains(where: matches) { source.yield() }

@@ -31,7 +31,7 @@ struct EventStream: Sendable {
         self.services = services
         session = AgentSession(filter, services)
         let entities = filter.entities
-        let shards = entities.map { Set($0.map { services.node.settings.map.shard(of: $0) }) }
+        let shards: Set<ShardID>? = if let entities { await services.node.locate(entities) } else { nil }
         let hub = services.node.events
         var start = after ?? hub.position(of: shards)
         heads = await Self.missingHeads(of: shards, services)

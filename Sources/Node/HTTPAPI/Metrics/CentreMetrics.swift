@@ -39,10 +39,9 @@ actor CentreMetrics {
     }
 
     private static func queues(_ shards: Set<ShardID>, _ services: APIServices) async -> String {
-        let map = services.node.settings.map
         var loads: [String: Load] = [:]
         let ids = services.configurationCache.current.queues.keys.sorted()
-        let led = ids.map(\.entity).filter { shards.contains(map.shard(of: $0)) }
+        let led = ids.map(\.entity).filter { services.node.knownShard(of: $0).map(shards.contains) ?? false }
         let states = await services.node.replicas(of: led, as: QueueState.self)
         for (rank, id) in ids.enumerated() {
             guard let queue = states[id.entity] else { continue }
@@ -62,11 +61,10 @@ actor CentreMetrics {
     }
 
     private static func agents(_ shards: Set<ShardID>, _ services: APIServices) async -> String {
-        let map = services.node.settings.map
         var statuses: [RoutingStatus: Double] = [:]
         var presences: [Presence: Double] = [:]
         let led = services.configurationCache.current.agents.keys.map(\.entity)
-            .filter { shards.contains(map.shard(of: $0)) }
+            .filter { services.node.knownShard(of: $0).map(shards.contains) ?? false }
         let states = await services.node.replicas(of: led, as: AgentState.self)
         for id in led {
             let agent = states[id]

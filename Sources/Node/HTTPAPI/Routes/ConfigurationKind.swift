@@ -200,7 +200,7 @@ extension Problem {
             self = .preconditionFailed("Its version is \(current == 0 ? "none: it does not exist" : "\(current)") now")
         case .refused(let references):
             self = .invalid(references.map { FieldProblem(pointerPrefix + $0.pointer, $0.detail) })
-        case .done, .stored, .removed, .changes: self = .failure()
+        case .done, .stored, .removed, .changes, .located: self = .failure()
         }
     }
 }

@@ -1,6 +1,8 @@
 import Cluster
+import ContactCentre
 internal import JSONDocuments
 import Primitives
+import Routing
 
 /// The shards of the cluster: their replicas, their leaders, and each replica's progress.
 enum ShardRoutes {
@@ -11,6 +13,8 @@ enum ShardRoutes {
             query: [
                 .init(name: "node", schema: .identifier, note: "Only shards that this node hosts."),
                 .init(name: "leader", schema: .identifier, note: "Only shards that this node leads."),
+                .init(name: "queue", schema: .identifier, note: "Only the shard of this queue."),
+                .init(name: "agent", schema: .identifier, note: "Only the shard of this agent."),
             ],
             answers: [
                 .init(status: 200, note: "The replicas, as reported by all reachable nodes.", schema: .shards)
@@ -38,8 +42,8 @@ enum ShardRoutes {
             throw Problem.notFound("node '\(node.prefix(64))'")
         }
         let reports = await reports(services.node)
-        let items = (0..<map.shardCount).compactMap { number -> JSONValue? in
-            let shard = ShardID(number)
+        let groups = services.configurationCache.current.placementGroups.sorted { $0.key < $1.key }
+        let items = try await selectedShards(request, services).compactMap { shard -> JSONValue? in
             let known = reports.filter { $0.value[shard] != nil }.mapValues { $0[shard] }
             let leader = known.values.compactMap(\.self).filter { $0.role == .leader }.max { $0.term < $1.term }
             let voters = leader?.nodes ?? map.replicas(of: shard).filter { map.votes($0, in: shard) }
@@ -50,9 +54,10 @@ enum ShardRoutes {
             if let wanted = request.query["node"], !nodes.contains(NodeID(wanted)) { return nil }
             if let wanted = request.query["leader"], led != NodeID(wanted) { return nil }
             return .fields([
-                "shard": .integer(Int64(number)), "leader": led.map { .text($0.name) },
+                "shard": .integer(Int64(shard.number)), "leader": led.map { .text($0.name) },
                 "term": newest.map { .integer(Int64(clamping: $0.term)) },
                 "movingTo": map.target(of: shard).map { .list($0.map { .text($0.name) }) },
+                "groups": .list(groups.filter { $0.value.shard == shard }.map { group($0.value, of: $0.key) }),
                 "replicas": .list(
                     nodes.map { replica($0, votes: voters.contains($0), known[$0] ?? nil, leader) }),
             ])
@@ -63,6 +68,24 @@ enum ShardRoutes {
                 "answeredBy": .text(services.node.id.name), "asOf": .time(services.now),
                 "nodesAnswered": .list(reports.keys.sorted().map { .text($0.name) }), "items": .list(items),
             ])
+    }
+
+    private static func selectedShards(_ request: APIRequest, _ services: APIServices) async throws -> [ShardID] {
+        let map = services.node.map
+        var shards = map.shards
+        for kind in [EntityKind.queue, .agent] {
+            guard let key = request.query["\(kind)"] else { continue }
+            let entity = EntityID(kind, key)
+            var shard = services.node.directory[entity]
+            if shard == nil { shard = try await services.centre().shard(of: entity, among: map.shardCount) }
+            guard let shard else { throw Problem.notFound("\(kind) '\(key.prefix(64))'") }
+            shards.removeAll { $0 != shard }
+        }
+        return shards
+    }
+
+    private static func group(_ group: PlacementGroup, of division: String) -> JSONValue {
+        ["division": .text(division), "queues": .integer(Int64(group.queues)), "agents": .integer(Int64(group.agents))]
     }
 
     /// Returns the reports of the nodes that respond, by node and shard.

@@ -43,6 +43,7 @@ extension Schema {
                             .optional("leader", anyText, "Absent while the shard has no leader."),
                             .optional("term", count),
                             .optional("movingTo", .list(anyText), "The target nodes, while the shard moves."),
+                            .optional("groups", .list(placementGroup), "The placement groups on the shard."),
                             .required(
                                 "replicas",
                                 .list(
@@ -150,4 +151,7 @@ extension Schema {
         ])
 
     static let health = Schema.object("Health", [.required("status", anyText)])
+
+    private static let placementGroup = Schema.object(
+        "PlacementGroup", [.required("division", anyText), .required("queues", count), .required("agents", count)])
 }

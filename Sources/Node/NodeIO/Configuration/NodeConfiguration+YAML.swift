@@ -63,7 +63,7 @@ extension NodeConfiguration {
             "data",
             known: [
                 "directory", "snapshotKiB", "journeyDays", "journeyMiB", "feedDays", "evictAfterSeconds",
-                "conversationDays", "commitIntervalMilliseconds", "localMessages",
+                "conversationDays", "commitIntervalMilliseconds", "localMessages", "groupAgents",
             ],
             "where this node keeps its log"
         )
@@ -117,6 +117,9 @@ extension NodeConfiguration {
         let localMessages =
             section.field("localMessages") == nil
             ? nil : section.number("localMessages", in: 0...4_096, "messages within a shard that share a commit")
+        let groupAgents =
+            section.field("groupAgents") == nil
+            ? nil : section.number("groupAgents", in: 0...5_000, "agents of a division that share a shard")
         var conversationAge: TimeSpan?
         if section.field("conversationDays") != nil {
             let meaning = "days for which ended conversations are kept"
@@ -130,7 +133,7 @@ extension NodeConfiguration {
             directory: directory, snapshotBytes: snapshot << 10, journeyAge: .seconds(Int64(days) * 86_400),
             journeyBytes: size << 20, feedAge: .seconds(Int64(feedDays) * 86_400),
             evictAfter: .seconds(Int64(evictAfter)), conversationAge: conversationAge,
-            commitInterval: .milliseconds(Int64(interval)), localMessages: localMessages)
+            commitInterval: .milliseconds(Int64(interval)), localMessages: localMessages, groupAgents: groupAgents)
     }
 
     private static func document(_ bytes: [UInt8], _ list: ProblemList) -> YAMLNode? {

@@ -66,6 +66,8 @@ public struct NodeConfiguration: Sendable, Equatable {
         public var commitInterval: TimeSpan
         /// The most messages within a shard that follow one input without a commit; nil for the default.
         public var localMessages: Int?
+        /// The most agents in a placement group; nil for the default.
+        public var groupAgents: Int?
     }
 
     /// The least severe messages that are written.

@@ -1,0 +1,33 @@
+"""Placement groups start with the version floor, and move nothing that exists."""
+
+from support.released import ReleaseNodes
+from support.shards import shard_number
+from support.waiting import until, until_equal
+
+FORMAT, FLOOR = 25, 3
+
+
+def test_only_new_queues_join_a_group_and_a_retry_crosses_the_raise_of_the_floor():
+    with ReleaseNodes(stored=True) as nodes:
+        admin = nodes.api()
+        count = len(admin.get("/cluster/shards")["items"])
+
+        def create(queue):
+            body = {"mediaType": "chat", "queue": queue}
+            return admin.call("POST", "/conversations", body, headers={"Idempotency-Key": queue})["id"]
+
+        def shard(queue):
+            return admin.get("/cluster/shards", queue=queue)["items"][0]
+
+        admin.put("/queues/earlier", {"name": "Earlier", "division": "east"})
+        first = create("earlier")
+        until(lambda: admin.get("/cluster/version-floor")["highestPossible"] == FLOOR, "all nodes to announce")
+        nodes.control("version-floor", "raise", str(FLOOR), "--yes")
+        until_equal(nodes.formats, {FORMAT})
+
+        for queue in ("earlier", "later"):
+            admin.put(f"/queues/{queue}", {"name": queue, "division": "east"})
+        until_equal(lambda: shard("later")["groups"], [{"division": "east", "queues": 1, "agents": 0}])
+        assert shard("earlier")["shard"] == shard_number(count, "earlier", "queue")
+        assert create("earlier") == first
+        assert shard_number(count, create("later")) == shard("later")["shard"]
