@@ -35,8 +35,8 @@ final class Desktop: @unchecked Sendable {
 
     /// Subscribes to the agent's own session on a node. Alerts can be lost; ``look()`` finds the missed ones.
     func attach(to node: ClusterNode) {
-        let shard = centre.cluster.map.shard(of: id.entity)
-        _ = node.events.read([shard], about: [id.entity], after: nil) { [weak self] item in
+        let shards: Set<ShardID>? = node.knownShard(of: id.entity).map { [$0] }
+        _ = node.events.read(shards, about: [id.entity], after: nil) { [weak self] item in
             guard let self, case .batch(let batch, _) = item else { return true }
             for notice in batch.notices where notice.entity == id.entity && notice.name == "offer.alerting" {
                 if let offer = notice.text("offerId").flatMap(OfferID.init(text:)) { rings(offer) }

@@ -107,6 +107,7 @@ final class ClusterSnapshot {
     }
 
     let map: ShardMap
+    private let directories: [EntityDirectory]
     /// By the number of the group.
     private let parts: [Part?]
     let contents: Contents
@@ -116,10 +117,12 @@ final class ClusterSnapshot {
     private let world: SimulatedWorld
 
     init(
-        _ parts: [Part?], map: ShardMap, started: [NodeID: Instant], world: SimulatedWorld, after last: ClusterSnapshot?
+        _ parts: [Part?], map: ShardMap, directories: [EntityDirectory], started: [NodeID: Instant],
+        world: SimulatedWorld, after last: ClusterSnapshot?
     ) {
         self.parts = parts
         self.map = map
+        self.directories = directories
         self.started = started
         self.world = world
         contents = last.flatMap { $0.isLike(parts) ? $0.contents : nil } ?? Contents(parts)
@@ -163,14 +166,28 @@ final class ClusterSnapshot {
 
     /// Returns the latest start among the nodes that host an entity.
     func start(of entity: EntityID) -> Instant {
-        map.replicas(of: map.shard(of: entity)).compactMap { started[$0] }.max() ?? .zero
+        map.replicas(of: directories.shard(of: entity, in: map)).compactMap { started[$0] }.max() ?? .zero
     }
 
-    func shard(of entity: EntityID) -> Part? { parts[Int(map.shard(of: entity).number)] }
+    func shard(of entity: EntityID) -> Part? { parts[Int(directories.shard(of: entity, in: map).number)] }
+
+    /// Describes a queue or agent that has state on a shard other than its own.
+    var misplaced: String? {
+        for case let part? in parts {
+            let entities =
+                part.entities.queues.map { $0.state.id.entity } + part.entities.agents.map { $0.value.id.entity }
+            if let entity = entities.filter({ shard(of: $0) !== part }).min() {
+                return "placement: \(entity) has state on shard \(part.inspection.shard), which is not its shard"
+            }
+        }
+        return nil
+    }
 
     /// True when both shards run, know each other's epoch, and each has applied all that the other has sent.
     func isSettled(_ one: EntityID, _ other: EntityID) -> Bool {
         guard let left = shard(of: one), let right = shard(of: other) else { return false }
+        // A message may be on a detour through its sender's own stream.
+        guard hasTaken(left, from: left), hasTaken(right, from: right) else { return false }
         return knows(left, right) && knows(right, left) && hasTaken(left, from: right) && hasTaken(right, from: left)
     }
 

@@ -20,6 +20,8 @@ extension SimulatedCluster {
         var recordBytes: Int?
         /// The bounds of local delivery, of which each node takes one; empty for that of production.
         var localMessages: [Int] = []
+        /// The sizes of placement groups, of which each node takes one; empty for nodes without a directory.
+        var groupAgents: [Int] = []
         var needsRetentionPermit = false
         var history = HistorySettings()
         /// The share of syncs that take up to 600 ms, in thousandths.
@@ -37,6 +39,12 @@ extension SimulatedCluster {
             var random = SeededRandom(seed: ~seed)
             if random.chance(300) { shardCount = random.chance(600) ? 1 : 2 }
             if random.chance(500) { localMessages = (0..<3).map { _ in [0, 1, 3, 8, 256][Int(random.pick(0...4))] } }
+        }
+
+        /// Gives some seeds groups that the centre outgrows, and nodes that disagree on their size.
+        mutating func varyPlacement(seed: UInt64) {
+            var random = SeededRandom(seed: StableHash.combine(seed, StableHash.of("placement")))
+            groupAgents = [[1_000], [0], [2], [0, 1, 1_000]][Int(random.pick(0...3))]
         }
     }
 }

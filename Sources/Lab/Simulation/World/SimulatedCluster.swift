@@ -23,6 +23,7 @@ final class SimulatedCluster: @unchecked Sendable {
     /// The nodes that have joined or will join during the run.
     var joiners: [NodeID] = []
     let ledger: CommitLedger
+    private(set) var formerDirectories: [EntityDirectory] = []
     /// Where groups were last seen, and since when.
     private var seenMap: ShardMap?
     private var placedAt: [ShardID: Instant] = [:]
@@ -109,6 +110,7 @@ final class SimulatedCluster: @unchecked Sendable {
         let profile = profile(of: machine)
         (nodeSettings.metadata.zone, nodeSettings.formats) = (profile.zone, profile.formats)
         configureFormat(&nodeSettings, of: machine)
+        configurePlacement(&nodeSettings)
         nodeSettings.life = UInt64(world.now.microseconds)
         (nodeSettings.checkEvery, nodeSettings.history) = (settings.checkEvery, settings.history)
         (nodeSettings.archivePartBytes, nodeSettings.feedPartBytes) = (settings.archivePartBytes, 2_000)
@@ -208,8 +210,9 @@ final class SimulatedCluster: @unchecked Sendable {
         machine.running = nil
         active.removeAll { $0 === machine }
         parts = parts.map { $0?.leader == id ? nil : $0 }
+        formerDirectories.append(running.node.directory)
         let map = map
-        OrderLedger.record { $0.forget { map.hosts(id, map.shard(of: $0.entity)) } }
+        OrderLedger.record { $0.forget { map.hosts(id, shard(of: $0.entity)) } }
         network.detach(id)
         running.node.stop()
         machine.life = NodeLife()
@@ -297,10 +300,11 @@ final class SimulatedCluster: @unchecked Sendable {
     func lastTrouble(between one: EntityID, and other: EntityID) -> Instant {
         let map = self.map
         // Consider every pair of nodes that may lead or vote, because a change of leader is a disruption too.
-        let nodes = Set(map.replicas(of: map.shard(of: one)) + map.replicas(of: map.shard(of: other)))
+        // A node that has just started needs the configuration to address queues and agents.
+        let shards = ([one, other] + (settings.groupAgents.isEmpty ? [] : [CentreState.id])).map { shard(of: $0) }
+        let nodes = Set(shards.flatMap { map.replicas(of: $0) })
         var trouble = nodes.compactMap { machines[$0]?.started }.max() ?? .zero
-        for entity in [one, other] {
-            let shard = map.shard(of: entity)
+        for shard in shards {
             trouble = max(
                 trouble, ledger.lastChange(of: shard), ledger.lastHeldUp(of: shard), placedAt[shard] ?? .zero)
         }
@@ -373,7 +377,9 @@ final class SimulatedCluster: @unchecked Sendable {
             }
         }
         let started = machines.mapValues { max($0.started, $0.disk.hangsUntil, network.blockedUntil[$0.id] ?? .zero) }
-        let snapshot = ClusterSnapshot(parts, map: map, started: started, world: world, after: lastLook?.snapshot)
+        let snapshot = ClusterSnapshot(
+            parts, map: map, directories: directories, started: started, world: world, after: lastLook?.snapshot)
+        if snapshot.contents !== lastLook?.snapshot.contents, let found = snapshot.misplaced { ledger.report(found) }
         lastLook = (snapshot, world.now)
         return snapshot
     }
