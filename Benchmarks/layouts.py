@@ -32,7 +32,12 @@ def closed_loop(run: Callable[[], float], seconds: int, servers: list[str], cpu:
 
 def compare_layouts(prefix: str, measure: Callable[[int, str], Results], shards: int, rounds: int) -> list[Line]:
     """Returns the medians of alternating rounds. `measure` receives the number of shards and the data settings."""
-    layouts = {"local": (1, ""), "stream": (1, "localMessages: 0, "), f"{shards} shards": (shards, "")}
+    layouts = {
+        "local": (1, ""),
+        "stream": (1, "localMessages: 0, "),
+        f"{shards} shards": (shards, "groupAgents: 0, "),
+        "grouped": (shards, ""),
+    }
     results: dict[str, list[Results]] = {side: [] for side in layouts}
     for number in range(1, rounds + 1):
         for side, layout in layouts.items():

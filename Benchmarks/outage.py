@@ -53,7 +53,7 @@ class OutageNodes(Cluster):
 
     def adapt(self, text, name):
         """With the ports and the folder of the three; without zones, for whose sake shards would move."""
-        for five, three in (("port: 711", "port: 710"), ("port: 809", "port: 808"), (".run/five", ".run/data")):
+        for five, three in (("port: 711", "port: 710"), ("port: 809", "port: 808"), (".run/five", ".run/data"), ("data: {", "data: {groupAgents: 0, ")):
             text = text.replace(five, three)
         return super().adapt(re.sub(r"(?m)^zone:.*", "", text), name)
 

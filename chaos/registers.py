@@ -36,12 +36,23 @@ class Registers:
             self.names.setdefault(shard_of("agent", f"register-{number}"), f"register-{number}")
 
     def create(self):
+        # A new division takes a shard without a group. The names serve a cluster that places by hash.
+        items = self.cluster.ask("GET", "/cluster/shards").body["items"]
+        divisions = {self.names[item["shard"]]: group["division"] for item in items for group in item.get("groups", [])}
+
+        def shard(name):
+            return self.cluster.ask("GET", f"/cluster/shards?agent={name}").body["items"][0]["shard"]
+
         def one(name):
-            answer = self.cluster.ask("PUT", f"/agents/{name}", {"name": name, "division": "north"})
+            answer = self.cluster.ask("PUT", f"/agents/{name}", {"name": name, "division": divisions.get(name, name)})
             if answer.status not in (200, 201):
                 raise Failed(f"agent {name} was not made: {answer.status} {answer.body}")
 
         self.each(one, self.names.values())
+        if "groups" in items[0]:
+            self.names = dict(zip(self.each(shard, self.names.values()), self.names.values()))
+        if len(self.names) < SHARDS:
+            raise Failed(f"only {len(self.names)} of {SHARDS} shards have a register")
         # Their shards hear of them by and by.
         for name in self.names.values():
             answer = self.cluster.ask("PUT", f"/agents/{name}/presence", {"presence": "away", "onQueue": False})
