@@ -29,7 +29,10 @@ public final class POSIXDisk: Disk {
     }
 
     deinit {
-        if lockDescriptor >= 0 { Glibc.close(lockDescriptor) }
+        guard lockDescriptor >= 0 else { return }
+        // Closing is not enough: a child process that is starting has a copy of the descriptor, which keeps the lock.
+        flock(lockDescriptor, LOCK_UN)
+        Glibc.close(lockDescriptor)
     }
 
     public func open(_ path: String, creating: Bool) throws(DiskError) -> any DiskFile {
