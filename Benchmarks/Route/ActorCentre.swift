@@ -47,13 +47,8 @@ final class ActorCentre: BenchedCentre {
 
     func create(in queue: Int) async throws -> String {
         var random = SystemRandomNumberGenerator()
+        let id = ConversationID("c-\(random.next())-\(random.next())")
         let work = NewConversation(queue: QueueID(BenchNames.queue(queue)), media: .voice)
-        var key = IDFormat.conversation.random { random.next() }
-        // As the API does for a request without an idempotency key.
-        if system.node.directory.groupAgents > 0, let shard = system.node.knownShard(of: work.queue.entity) {
-            key = IDFormat.conversation.moving(key, to: shard, of: system.node.settings.map.shardCount)
-        }
-        let id = ConversationID(key)
         guard try await system.conversation(id).create(work).isNew else {
             throw BenchError("\(id) was not created")
         }

@@ -6,7 +6,6 @@ extension CentreState {
         var groupsOfAgent = ReverseIndex<AgentID, String>()
         var queuesOfGroup = ReverseIndex<String, QueueID>()
         var agentsOfSubject = ReverseIndex<String, AgentID>()
-        var agentsInDivision: [String: Int] = [:]
         var placementGroups: [String: PlacementGroup] = [:]
     }
 
@@ -33,10 +32,6 @@ extension CentreState {
     mutating func store(agent id: AgentID, _ new: AgentSettings?, _ version: UInt64) {
         let old = agents[id]?.document
         countInGroup(id.entity, before: old != nil, after: new != nil)
-        if let division = old?.division, let count = indexes.agentsInDivision[division] {
-            indexes.agentsInDivision[division] = count > 1 ? count - 1 : nil
-        }
-        if let division = new?.division { indexes.agentsInDivision[division, default: 0] += 1 }
         indexes.agentsOfSubject.update(id, from: old?.subject.map { [$0] }, to: new?.subject.map { [$0] })
         agents.set(id, to: new.map { Versioned(version: version, document: $0) }, version: version)
     }

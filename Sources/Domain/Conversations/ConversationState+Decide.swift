@@ -86,7 +86,6 @@ package struct ConversationTurn {
         case .reportDelivery(let report): return reportDelivery(report)
         case .due: expireLeaseIfDue()
         case .claimKey: break
-        case .propose(let id): return state.reply(toProposal: id)
         case .identify(let customer): return link(to: customer, isVerified: true)
         case .claim(let customer): return link(to: customer, isVerified: false)
         case .unlink(let customer, let names): return unlink(from: customer, dropping: names)

@@ -43,35 +43,18 @@ import Testing
         }
     }
 
-    private var creation: ConversationCommand { .create(NewConversation(queue: sales, media: .voice)) }
-
-    @Test func `an interaction with an idempotency key takes four log entries and no stream`() throws {
-        let shard = try #require(cache.current.shardForConversations(in: sales, groupAgents: 1_000))
-        let id = IDFormat.conversation.moving("c1", to: shard, of: 32)
-        let before = entries
-        call(ConversationCommand.propose(ConversationID(id)), "c1", key: "k")
-        call(creation, id, key: "k placed")
+    @Test func `an interaction uses streams only between the conversation and its queue`() throws {
+        let shard = try #require(cache.current.shard(of: sales.entity, among: 32))
+        let id = try #require(["c1", "c2", "c3"].first { EntityID(.conversation, $0).shard(of: 32) != shard })
+        let work = cluster.node(n1).workCounters
+        let before = (entries: entries, messages: work[.streamMessages])
+        call(ConversationCommand.create(NewConversation(queue: sales, media: .voice)), id, key: "k")
         let notices = try cluster.log(n1).records(of: shard).flatMap { try LoggedEntities.notices(inRecord: $0) }
         let text = try #require(notices.last { $0.name == "offer.alerting" }?.text("offerId"))
         call(QueueCommand.acceptOffer(try #require(OfferID(text: text)), ann), sales.key)
         #expect(call(ConversationCommand.end(by: ann), id) == .done)
         cluster.settle()
-        #expect(entries - before == 4 && cluster.node(n1).workCounters[.streamMessages] == 0)
-    }
-
-    @Test func `every attempt with a key is referred to the first proposal`() {
-        let first = ConversationID("c2")
-        #expect(call(ConversationCommand.propose(nil), "c1", key: "k") == .undecided(awaitsOwner: false))
-        for command in [.propose(first), .propose(ConversationID("c3")), .propose(nil), creation] {
-            #expect(call(command, "c1", key: "k") == .referred(first))
-        }
-        #expect(call(ConversationCommand.view, "c1") == .unknown)
-    }
-
-    @Test func `a proposal finds a conversation that was created by hash, with or without its cached reply`() throws {
-        let created = try #require(call(creation, "c1", key: "k"))
-        let proposal = ConversationCommand.propose(ConversationID("c2"))
-        #expect(call(proposal, "c1", key: "k") == created)
-        #expect(call(proposal, "c1", key: "not cached") == .referred(ConversationID("c1")))
+        #expect(entries - before.entries <= 7)
+        #expect(work[.streamMessages] - before.messages <= 4)
     }
 }

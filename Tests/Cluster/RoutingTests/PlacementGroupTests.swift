@@ -39,11 +39,10 @@ import Testing
     @Test func `a division shares a shard until it outgrows its group`() throws {
         let changes = [agent("ann"), queue, agent("bob")].map { CentreChange(version: 0, what: $0) }
         give(.batch(changes, .init(subject: "a", node: "n")))
-        let home = try #require(centre.shardForConversations(in: sales, groupAgents: 2))
+        let home = try #require(centre.placementGroups["north"]?.shard)
         #expect(shard("ann") == home && shard("bob") == home)
         put(agent("cy"))
         #expect(shard("cy") == hashed("cy") && centre.placementGroups["north"]?.agents == 2)
-        #expect(centre.shardForConversations(in: sales, groupAgents: 2) == nil)
         put(.agent(AgentID("bob"), nil))
         put(agent("dee"))
         #expect(shard("dee") == home)

@@ -25,7 +25,6 @@ extension Samples {
     static let checkedCommands: [ConversationCommand] = [
         .checked(.end, .owner(ann)), .checked(.abandon, .divisions(["n"])),
     ]
-    static let proposals: [ConversationCommand] = [.propose(ConversationID("c2"))]
     static let protectionEvents: [ConversationEvent] = [.protectionSet(true)]
     static let linkEvents: [ConversationEvent] = [.verificationSet(.confirmed), .unlinked(dropping: ["email"])]
 

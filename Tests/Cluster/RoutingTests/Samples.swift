@@ -269,7 +269,7 @@ enum Samples {
         return work
     }
     static let conversationCommands =
-        releasedConversationCommands + channelCommands + linkCommands + protectionCommands + checkedCommands + proposals
+        releasedConversationCommands + channelCommands + linkCommands + protectionCommands + checkedCommands
     private static let releasedConversationCommands: [ConversationCommand] = [
         .follow(inThread, within: .seconds(9)),
         .connected(ticket, connection, attempts: []),

@@ -30,4 +30,3 @@ def test_only_new_queues_join_a_group_and_a_retry_crosses_the_raise_of_the_floor
         until_equal(lambda: shard("later")["groups"], [{"division": "east", "queues": 1, "agents": 0}])
         assert shard("earlier")["shard"] == shard_number(count, "earlier", "queue")
         assert create("earlier") == first
-        assert shard_number(count, create("later")) == shard("later")["shard"]

@@ -11,15 +11,6 @@ extension CentreState {
         return exists(entity) || removed[entity.description] != nil ? entity.shard(of: count) : nil
     }
 
-    /// Returns the shard for a queue's new conversations, or nil to spread them. A division that has outgrown its group
-    /// needs streams anyway, and its conversations would overload one shard.
-    public func shardForConversations(in queue: QueueID, groupAgents: Int) -> ShardID? {
-        guard groupAgents > 0, let placement = placements[queue.entity]?.document, placement.group != nil,
-            let division = queues[queue]?.document.division, indexes.agentsInDivision[division] ?? 0 <= groupAgents
-        else { return nil }
-        return placement.shard
-    }
-
     /// Applies and returns the placement that must precede a change, if the change adds an unused id to a group.
     mutating func place(_ what: CentreChange.What, version: UInt64, in context: DecisionContext) -> [CentreChange] {
         let limit = context.directory.groupAgents

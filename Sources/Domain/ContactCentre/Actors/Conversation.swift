@@ -23,17 +23,6 @@ public distributed actor Conversation: EntityActor {
         return (view, isNew)
     }
 
-    /// Like ``create(_:)``, but replies `referred` if the call's idempotency key is bound to another id.
-    distributed func createUnlessReferred(_ work: NewConversation) async throws -> ConversationReply {
-        try await send(.create(work))
-    }
-
-    /// Binds the call's idempotency key to an id, or with nil only looks the key up. Replies `referred`, or with the
-    /// reply that is already cached for the key. Needs format 25.
-    distributed func propose(_ other: ConversationID?) async throws -> ConversationReply {
-        try await send(.propose(other))
-    }
-
     /// Takes a customer's next message in a thread. Replies `created` if the conversation is new, `located` if it is
     /// open or reopens within `window` of its end, and `alreadyEnded` if the thread needs another conversation.
     public distributed func continueThread(

@@ -33,15 +33,13 @@ public struct ConversationCreator {
         _ request: ConversationRequest, mayRead: (ConversationView) -> Bool,
         build: (CentreState) throws -> NewConversation
     ) async throws -> (view: ConversationView, isNew: Bool) {
-        var id = request.id ?? ConversationID(IDFormat.conversation.random(using: context.random))
-        var conversation: Conversation { system.conversation(id) }
+        let id = request.id ?? ConversationID(IDFormat.conversation.random(using: context.random))
+        let conversation = system.conversation(id)
         var work = try await work(for: request, mayRead, build)
         work.thread = request.thread
         var call = request.call
-        let placer = ConversationPlacer(request, context)
         if request.externalID != nil || request.thread != nil {
-            let preferred = placer.preferredID(for: work, insteadOf: id)
-            if preferred == id { try await claimKey(of: request) } else { id = try await placer.bind(preferred) ?? id }
+            try await claimKey(of: request)
             call = call.scoped(to: "named")
         }
         if request.medium == .callback, request.externalID != nil, let known = try await conversation.view(),
@@ -60,16 +58,12 @@ public struct ConversationCreator {
         var result =
             if let thread = request.thread {
                 try await Threading(thread, context).deliver(work, proposing: id, call)
-            } else if request.mayJoinQueue {
-                try await placer.create(work, as: placer.preferredID(for: work, insteadOf: id))
             } else {
                 try await CallContext.$current.withValue(call) { try await conversation.create(work) }
             }
         guard mayRead(result.view) else { throw Refusal.notReadable(result.view.id) }
         // A cached reply shows the conversation as it was at the first attempt.
-        if !result.isNew, call.key != nil, request.thread == nil,
-            let current = try await system.conversation(result.view.id).view()
-        {
+        if !result.isNew, call.key != nil, request.thread == nil, let current = try await conversation.view() {
             result.view = current
         }
         return result
@@ -94,9 +88,7 @@ public struct ConversationCreator {
         _ build: (CentreState) throws -> NewConversation
     ) async throws -> NewConversation {
         if let work = try? build(context.configurationCache.current) { return work }
-        if let id = try await ConversationPlacer(request, context).bind(nil),
-            let existing = try await system.conversation(id).view(), mayRead(existing)
-        {
+        if let id = request.id, let existing = try await system.conversation(id).view(), mayRead(existing) {
             return existing.work
         }
         if let thread = request.thread, let open = try await Threading(thread, context).current(), open.ended == nil {

@@ -35,10 +35,6 @@ public struct ConversationRequest: Sendable {
         idempotencyKey.map { key in derive("key", medium.map { "\($0) \(key)" } ?? key) }
     }
 
-    /// Whether the conversation may get another id, on its queue's shard. An external id must lead to its conversation
-    /// for years, and callbacks and work items can wait in numbers that one shard should not hold.
-    var mayJoinQueue: Bool { externalID == nil && medium == nil }
-
     private func derive(_ namespace: String, _ name: String) -> ConversationID {
         ConversationID(IDFormat.conversation.derived(from: "\(namespace) \(client.utf8.count) \(client) \(name)"))
     }

@@ -1,4 +1,4 @@
-public import Primitives
+internal import Primitives
 
 /// The format of a generated id: a prefix for its kind, then 128 bits in base32.
 public struct IDFormat: Sendable {
@@ -22,15 +22,6 @@ public struct IDFormat: Sendable {
 
     /// Returns a new id.
     public func random(using next: () -> UInt64) -> String { name(next(), next()) }
-
-    /// Returns a conversation id that hashes to a shard: `id` itself, or one that derives from it on every node alike.
-    /// The search fails once in 10^13 times, and then also returns `id`.
-    public func moving(_ id: String, to shard: ShardID, of count: UInt32) -> String {
-        let isThere = { (key: String) in EntityID(.conversation, key).shard(of: count) == shard }
-        if isThere(id) { return id }
-        let (high, low) = (StableHash.of("high \(id)"), StableHash.of("low \(id)"))
-        return (0..<32 * UInt64(count)).lazy.map { name(high, low &+ $0) }.first(where: isThere) ?? id
-    }
 
     private func name(_ high: UInt64, _ low: UInt64) -> String {
         var rest = (UInt128(high) << 64) | UInt128(low)

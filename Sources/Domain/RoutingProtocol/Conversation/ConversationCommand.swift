@@ -83,8 +83,6 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     case protect(Bool)  // wire: tag=44 since=25
     /// Performs the request if the right covers it, and otherwise replies `undecided`.
     indirect case checked(CheckedRequest, CallerRight)  // wire: tag=45 since=25
-    /// Proposes another id for the conversation of the call's idempotency key. Nil only looks up the cached reply.
-    case propose(ConversationID?)  // wire: tag=46 since=25
     // Queries.
     case view  // wire: tag=9
     /// Returns the whole state, for a backup.
@@ -301,7 +299,7 @@ public enum ConversationReply: EntityMessage, Equatable {  // wire: since=23
     case copy([UInt8])  // wire: tag=20
     /// The conversation is in that medium, has an open second medium, or is itself one; nothing changed.
     case mediumOpen  // wire: tag=21
-    /// The conversation or added interaction that the request means, or nil if two are open; nothing changed.
+    /// The added interaction that the request means, or nil if two are open; nothing changed.
     case referred(ConversationID?)  // wire: tag=22
     /// The message's number. The text is left out, because replies are cached for retries without encryption.
     case posted(UInt64, at: Instant)  // wire: tag=23 0.as=varint

@@ -155,10 +155,6 @@ extension ConversationCommand {
             writer.write(45 as UInt8)
             value0.encode(into: &writer)
             value1.encode(into: &writer)
-        case .propose(let value0):
-            writer.require(.v25)
-            writer.write(46 as UInt8)
-            writer.write(value0)
         case .view: writer.write(9 as UInt8)
         case .copy: writer.write(31 as UInt8)
         case .restore(let value0):
@@ -241,7 +237,6 @@ extension ConversationCommand {
         case 41: self = .reportDelivery(try reader.read())
         case 44: self = .protect(try reader.readFlag())
         case 45: self = .checked(try reader.read(), try reader.read())
-        case 46: self = .propose(try reader.readOptional())
         case 9: self = .view
         case 31: self = .copy
         case 32: self = .restore(try reader.readBytes())

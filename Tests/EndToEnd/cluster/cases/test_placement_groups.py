@@ -1,4 +1,4 @@
-"""A division's queues, agents and conversations share a shard."""
+"""A division's queues and agents share a shard."""
 
 import json
 from collections.abc import Iterator
@@ -59,7 +59,7 @@ def test_groups_are_listed_and_route_between_each_other_after_a_restart(nodes: N
     assert listed == {name: shard(admin, agent=name) for name in ("north", "south")}
     refused(admin.request("GET", "/cluster/shards?agent=nobody"), 404)
     chat = create(admin, "north", "first").json()["id"]
-    assert shard_number(SHARDS, chat) == listed["north"] != listed["south"]
+    assert listed["north"] != listed["south"]
     admin.put("/queues/north/members/south", {})
 
     nodes.kill(*nodes.names)
