@@ -5,7 +5,7 @@ import Synchronization
 import TandemSDK
 
 /// A transient notification between the parts of the applications, on all instances. It carries ids, never content.
-package struct Signal: Codable, Equatable, Sendable {
+package struct Signal: Codable, Hashable, Sendable {
     package let topic: String
     package let name: String
     package let details: [String: String]
@@ -103,6 +103,26 @@ package final class Hub: Sendable {
         try await listener.publish(String(decoding: envelope, as: UTF8.self), in: transaction)
     }
 
+    /// Returns once PostgreSQL has passed on these published signals. Other instances may get them twice.
+    func confirm(_ signals: Set<Signal>) async throws {
+        outbox.withLock { $0.removeAll(where: signals.contains) }
+        do {
+            try await send(Array(signals))
+        } catch {
+            outbox.withLock { $0 += signals.prefix(max(0, Self.outboxLimit - $0.count)) }
+            wakeUps.continuation.yield()
+            throw error
+        }
+    }
+
+    private func send(_ signals: [Signal]) async throws {
+        for start in stride(from: 0, to: signals.count, by: Self.signalsPerNotification) {
+            let envelope = Envelope(
+                instance: instance, signals: Array(signals[start...].prefix(Self.signalsPerNotification)))
+            try await listener.publish(envelope.jsonText())
+        }
+    }
+
     /// Makes the subscribers on all instances read their state again.
     func publishReset() { publish(Signal("reset", on: Self.resetTopic)) }
 
@@ -121,11 +141,7 @@ package final class Hub: Sendable {
                 return outbox
             }
             do {
-                for start in stride(from: 0, to: signals.count, by: Self.signalsPerNotification) {
-                    let envelope = Envelope(
-                        instance: instance, signals: Array(signals[start...].prefix(Self.signalsPerNotification)))
-                    try await listener.publish(envelope.jsonText())
-                }
+                try await send(signals)
                 pause.reset()
             } catch {
                 // The other instances may have stayed connected, and would not know that they have missed signals.

@@ -122,7 +122,7 @@ package struct Dispatcher: HTTPResponder {
         // These return tokens even to a GET.
         if route.followsOwnStandard || route.security.isCrossOrigin { call.mayReturnSecrets = true }
         let response = try await call.admitted(at: segments) {
-            try await PendingReloads.completing { try await route.handle(call) }
+            try await PendingReloads.completing(call.services) { try await route.handle(call) }
         }
         return method == .get ? try call.applyingReadConditions(to: response) : response
     }

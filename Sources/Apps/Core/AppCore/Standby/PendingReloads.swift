@@ -1,19 +1,34 @@
+import Database
 import Synchronization
 
-/// The standby copies in which the current request has invalidated entries.
+/// The standby copies in which the current request has invalidated entries, on this instance and on the others.
 final class PendingReloads: Sendable {
     @TaskLocal static var current: PendingReloads?
 
+    private static let unconfirmed = Problem.unavailable(
+        "The change is saved, but other instances may ignore it until the database is available again.")
+
+    private let signals = Mutex<Set<Signal>>([])
     private let reloads = Mutex<[ObjectIdentifier: @Sendable () async throws -> Void]>([:])
 
-    /// Runs a request and waits for its reloads, so that an outage right after the response finds the new values.
-    static func completing<Value>(_ request: () async throws -> Value) async rethrows -> Value {
+    /// Runs a request, notifies the other instances and waits for the reloads, so that no instance uses an old value
+    /// in an outage right after the response.
+    static func completing<Value>(_ services: Services, _ request: () async throws -> Value) async throws -> Value {
         let pending = PendingReloads()
         let value = try await $current.withValue(pending) { try await request() }
+        let signals = pending.signals.withLock { $0 }
+        guard !signals.isEmpty else { return value }
+        do {
+            try await services.hub.confirm(signals)
+        } catch is DatabaseError {
+            throw unconfirmed
+        }
         // The change is committed even if a reload fails. Its entry then stays unknown.
         for reload in pending.reloads.withLock({ Array($0.values) }) { try? await reload() }
         return value
     }
+
+    func add(_ signal: Signal) { signals.withLock { _ = $0.insert(signal) } }
 
     func add(for copy: some AnyObject & Sendable, _ reload: @escaping @Sendable () async throws -> Void) {
         reloads.withLock { $0[ObjectIdentifier(copy)] = reload }

@@ -102,6 +102,7 @@ package final class StandbyCopy<Value: Sendable>: Sendable {
 
     private func receive(_ update: Hub.Update, detail: String) {
         if case .signal(let signal) = update, signal.topic != Hub.databaseTopic {
+            PendingReloads.current?.add(signal)
             let key = signal.details[detail]
             guard key != nil || signal.details.isEmpty else { return }
             entries.withLock { $0.invalidate(key) }
