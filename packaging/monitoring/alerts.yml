@@ -338,7 +338,9 @@ groups:
           summary: "An etcd member fails. Start it, and stop no other machine."
 
       - alert: TandemEtcdQuorumLost
-        expr: max(tandem_apps_health_level{check="etcd"}) == 4
+        expr: >-
+          max(tandem_apps_health_level{check="etcd"}) == 4
+          or (min(tandem_apps_health_level{check="etcd"}) == 3 and count(tandem_apps_health_level{check="etcd"}) > 1)
         for: 2m
         labels: {severity: critical}
         annotations:

@@ -126,6 +126,18 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'tandem_apps_health_level{instance="a",check="etcd"}', values: 3x21}
+      - {series: 'tandem_apps_health_level{instance="b",check="etcd"}', values: 0x10 3x10}
+    alert_rule_test:
+      - {alertname: TandemEtcdQuorumLost, eval_time: 10m, exp_alerts: []}
+      - alertname: TandemEtcdQuorumLost
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: "PostgreSQL cannot fail over. Start the etcd members."}
+
+  - interval: 1m
+    input_series:
       - {series: 'tandem_apps_health_level{instance="a",check="backup"}', values: 2x9 3 2x3 3x10}
     alert_rule_test:
       - {alertname: TandemBackupOverdue, eval_time: 10m, exp_alerts: []}

@@ -5,14 +5,15 @@ import JSONDocuments
 /// Checks the etcd members in which Patroni holds its leader lock. A member is healthy only with a quorum, so
 /// each instance can watch just its own.
 enum EtcdQuorum {
+    static let id = "etcd"
     private static let timeout = Duration.seconds(2)
     private static let responseLimit = 4_096
 
     static func check(_ etcd: Settings.Etcd?) -> HealthCheck {
         HealthCheck(
-            "etcd", "Failover coordination (etcd)", group: .storage, scope: .instance,
-            advice: "Start etcd on that machine, or replace the machine. PostgreSQL cannot fail over without a "
-                + "majority of the members."
+            id, "Failover coordination (etcd)", group: .storage, scope: .instance,
+            advice: "Start etcd on that machine, or replace the machine. Without a majority of the members, PostgreSQL "
+                + "cannot fail over, and stops accepting writes if any database machine fails."
         ) {
             guard let etcd else { return [] }
             return try await withThrowingTaskGroup(of: HealthReading.self) { group in
@@ -22,6 +23,12 @@ enum EtcdQuorum {
                 return readings.sorted { $0.subject < $1.subject }
             }
         }
+    }
+
+    /// Returns the loss of the quorum that no member is left to report, given the readings of all instances.
+    static func outage(among readings: [HealthReading]) -> HealthReading? {
+        guard readings.count > 1, readings.allSatisfy({ $0.level == .warning }) else { return nil }
+        return HealthReading(.critical, "No member responds, so PostgreSQL cannot fail over.")
     }
 
     private static func reading(of endpoint: String, _ etcd: Settings.Etcd) async throws -> HealthReading {

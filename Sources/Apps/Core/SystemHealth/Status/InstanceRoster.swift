@@ -68,6 +68,9 @@ final class InstanceRoster: Sendable {
                 checks.append(check)
             }
         }
+        for index in checks.indices where checks[index].id == EtcdQuorum.id {
+            if let outage = EtcdQuorum.outage(among: checks[index].readings) { checks[index].add(outage) }
+        }
         return SystemStatus(
             level: checks.map(\.level).max() ?? .unknown, instance: name, asOf: services.now, checks: checks,
             removableInstances: others.filter { !$0.isLive && !expected.contains($0.name) }.map(\.name))

@@ -32,6 +32,11 @@ struct CheckStatus: APIModel {
         readings.sort { $0.instance ?? "" < $1.instance ?? "" }
         level = readings.map(\.level).max() ?? level
     }
+
+    mutating func add(_ reading: HealthReading) {
+        readings.insert(reading, at: 0)
+        level = max(level, reading.level)
+    }
 }
 
 /// The health of the whole installation, as one instance sees it.
