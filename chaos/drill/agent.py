@@ -78,6 +78,7 @@ class Agent(Client):
                 close_timeout=0,
                 ping_interval=None,
             ) as connection:
+                connection.send('{"type": "push"}')
                 watched: list[str] = []
                 heard = sent = time.monotonic()
                 while not done.is_set():

@@ -12,8 +12,8 @@ from drill.pauses import pauses
 from drill.traffic import Traffic
 
 EVERYWHERE = ["kill", "freeze", "lag"]
-ONLY_ON_HOSTS = ["replace", "cut", "stall", "switchover"]
-FULL_PLAN = ["kill", "freeze", "replace", "cut:primary", "stall:primary", "lag", "switchover"]
+ONLY_ON_HOSTS = ["replace", "cut", "stall", "switchover", "etcd"]
+FULL_PLAN = ["kill", "freeze", "replace", "cut:primary", "stall:primary", "lag", "switchover", "etcd"]
 SHORT_PLAN = ["lag", "freeze:primary"]
 LAG_SECONDS = 4
 
@@ -27,7 +27,7 @@ def read_plan(words: list[str], is_on_hosts: bool) -> list[tuple[str, str]]:
         if name not in faults:
             raise ValueError(f"{word}: the faults of this form are {', '.join(faults)}")
         usual, allowed = NAMES, [*NAMES, *(role for role in Role if is_on_hosts or role != Role.ADDRESS)]
-        if name in ("lag", "switchover"):
+        if name in ("lag", "switchover", "etcd"):
             usual = allowed = [Role.PRIMARY]
         if victim and victim not in allowed:
             raise ValueError(f"{word}: the victim must be one of {', '.join(allowed)}")
@@ -64,6 +64,11 @@ class Faults:
                 case "switchover", OnHosts() as hosts:
                     hosts.switch_over()
                     assert Role.PRIMARY not in hosts.roles(machine), "The switchover did not move the primary"
+                case "etcd", OnHosts() as hosts:
+                    with hosts.without_etcd(primary=machine):
+                        # Only work after the end of the primary's lease shows that it has stayed.
+                        time.sleep(hosts.outage_seconds)
+                        self._traffic.wait_for_round()
                 case "replace", OnHosts() as hosts:
                     hosts.servers[machine].power_off()
                     self._work_without(machine)

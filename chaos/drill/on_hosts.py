@@ -1,5 +1,6 @@
 """The full form: three test hosts, installed from the Debian package by the commands of the manual."""
 
+import contextlib
 import json
 import logging
 import os
@@ -7,6 +8,7 @@ import shutil
 import ssl
 import tempfile
 import time
+from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
@@ -34,7 +36,10 @@ for url in $(sed -nE 's/^(api|apps)=//p' /etc/tandem/machine.conf); do
 done"""
 MEMBERS = """cd /etc/tandem-database
 curl -sS --fail --max-time 10 --cacert authority.pem --cert member.pem --key member.key https://{}:8008/cluster"""
+# Patroni restarts a primary to demote it.
+PRIMARY_START = f"{PSQL} 'SELECT pg_postmaster_start_time()'"
 CHECK_SECONDS = 3
+STATUS_SECONDS = 90
 
 
 class Member(NamedTuple):
@@ -102,6 +107,31 @@ class OnHosts(Installation):
 
     def switch_over(self) -> None:
         self._type(commands_of("machines.md", "Move the primary"))
+
+    @contextlib.contextmanager
+    def without_etcd(self, primary: str) -> Iterator[None]:
+        """Stops all members for the block. The status must report that, and the primary must run throughout."""
+        started = self.servers[primary].run(PRIMARY_START)
+        try:
+            for server in self.servers.values():
+                server.run("systemctl stop tandem-etcd")
+            yield
+            self._wait_for_etcd_level("critical")
+        finally:
+            for server in self.servers.values():
+                server.run("systemctl start tandem-etcd")
+        self._wait_for_etcd_level("ok")
+        self.wait_until_whole()
+        assert self.servers[primary].run(PRIMARY_START) == started, "The primary did not outlast the outage of etcd"
+
+    def _wait_for_etcd_level(self, level: str) -> None:
+        deadline = time.monotonic() + STATUS_SECONDS
+        while True:
+            checks = [check for check in self.admin.call("GET", "/system-status")["checks"] if check["id"] == "etcd"]
+            if [check["level"] for check in checks] == [level]:
+                return
+            assert time.monotonic() < deadline, f"The status of etcd is not {level}: {checks}"
+            time.sleep(CHECK_SECONDS)
 
     def wait_until_whole(self) -> None:
         deadline = time.monotonic() + RECOVERY_SECONDS

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from drill.ledger import DELIVERED, Entry, Fault, Kind, Role
 
 NEEDS_DATABASE = {Kind.NEW_CHAT, Kind.MAIL_REPLY, Kind.NOTE, Kind.OPT_OUT}
-PLANNED = {"switchover", "upgrade"}
+WITHOUT_FAILOVER = {"switchover", "upgrade", "etcd"}
 
 
 def target_seconds(kind: Kind, fault: Fault) -> int:
@@ -13,7 +13,7 @@ def target_seconds(kind: Kind, fault: Fault) -> int:
         return 5
     if kind == Kind.MAIL:
         return 60
-    has_failover = Role.PRIMARY in fault.roles and fault.name not in PLANNED
+    has_failover = Role.PRIMARY in fault.roles and fault.name not in WITHOUT_FAILOVER
     return 40 if has_failover and kind in NEEDS_DATABASE else 10
 
 
