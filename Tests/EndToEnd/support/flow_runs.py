@@ -7,6 +7,10 @@ from support.centre import Centre
 from support.waiting import until
 
 CONCEALED = "••••••"
+PLEASE_REPEAT = (
+    "Your message was hidden, because it may answer an earlier confidential question. "
+    "If it was about something else, please send it again."
+)
 
 
 def step(id: str, type: str, **fields: Json) -> Json:

@@ -1,5 +1,6 @@
 import AppCore
 import Bots
+import Database
 import FlowEngine
 import Flows
 import Foundation
@@ -23,17 +24,34 @@ package struct FlowChannel: Sendable {
     package static let lease = NewLease(seconds: Int(RunJob.leaseMargin), holder: RunEffects.holder)
     /// A run starts after this long if the message that opens its conversation never arrives.
     private static let openingWait: TimeInterval = 30
+    private static let guessNotice =
+        "Your message was hidden, because it may answer an earlier confidential question. "
+        + "If it was about something else, please send it again."
 
     let library: FlowLibrary
     private let services: Services
     private let store: RunStore
     private let lookups: FlowLookups
+    private var late: LateAnswers
+    private var isSuspect = false
 
     package init(_ services: Services) {
         self.services = services
         library = FlowLibrary(services)
         store = RunStore(services: services)
         lookups = FlowLookups(services)
+        late = LateAnswers(services: services)
+    }
+
+    /// Returns the channel with which to start runs for one message of a thread, and to screen it.
+    /// - Parameters:
+    ///   - thread: the ids of the thread's conversations, as an array.
+    ///   - isSuspect: whether the ``LostSecrets`` may include the message.
+    package func forMessage(in thread: SQL, isSuspect: Bool) -> FlowChannel {
+        var channel = self
+        channel.late.thread = thread
+        channel.isSuspect = isSuspect
+        return channel
     }
 
     /// Returns the latest published version of a flow, if conversations of this division may use it.
@@ -68,9 +86,7 @@ package struct FlowChannel: Sendable {
         let formats = program.bots.isEmpty ? nil : try await lookups.bots.sensitiveFormats(of: program.bots)
         var inputs = inputs
         if let formats, awaitsMessage { inputs = inputs.mapValues { SpokenMasking.masked($0, formats: formats) } }
-        if awaitsMessage, conversation.messageCount ?? 0 > 0,
-            try await LateAnswers(services: services).isConcealing(in: conversation.id)
-        {
+        if awaitsMessage, try await late.isConcealing(in: conversation.id) || isSuspect {
             inputs["message"] = Masking.placeholder
         }
         var progress = RunProgress(
@@ -128,15 +144,20 @@ package struct FlowChannel: Sendable {
     ) async throws -> NewMessage {
         let answers = ConcealedAnswers(services: services, conversation: conversation)
         let shown = try await answers.replacement(
-            for: message.text, key: key, isSensitive: isSensitive, isButton: message.choice != nil)
+            for: message.text, key: key, isSensitive: isSensitive, isButton: message.choice != nil,
+            isSuspect: isSuspect, late: late)
         guard let shown else { return message }
         return NewMessage(shown, from: message.from, attachments: message.attachments)
     }
 
-    /// Lets the conversation's run, if it has one, respond without waiting for the feed.
+    /// Lets the conversation's run, if it has one, respond without waiting for the feed. Asks the customer to repeat
+    /// a concealed message that may have been no secret.
     package func didPost(_ number: Int, in conversation: String, key: String) async throws {
-        guard try await ConcealedAnswers(services: services, conversation: conversation).record(number, key: key) else {
-            return
+        let answers = ConcealedAnswers(services: services, conversation: conversation)
+        guard let isGuess = try await answers.record(number, key: key) else { return }
+        if isGuess {
+            try await RunEffects.client(services, division: nil)
+                .postOnce(Self.guessNotice, in: conversation, key: "hidden-\(number)")
         }
         try await store.wake(conversation: conversation)
     }

@@ -72,6 +72,7 @@ package enum FlowRuns: Feature {
         """
         ALTER TABLE flow_runs ADD COLUMN late_until timestamptz, ADD COLUMN late_is_concealed boolean,
             ADD COLUMN late_masks json;
+        ALTER TABLE flow_run_inputs ADD COLUMN is_guess boolean NOT NULL DEFAULT false;
         """,
     ]
 

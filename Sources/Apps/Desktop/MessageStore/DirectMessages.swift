@@ -81,7 +81,7 @@ package final class DirectMessages: Sendable {
 }
 
 extension TandemError {
-    var isKeyReused: Bool {
+    package var isKeyReused: Bool {
         if case .refused(let problem) = self { problem.type.hasSuffix("idempotency-key-reused") } else { false }
     }
 }

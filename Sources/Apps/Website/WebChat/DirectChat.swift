@@ -1,4 +1,5 @@
 import AppCore
+import FlowRuns
 import Foundation
 import MessageStore
 import TandemSDK
@@ -7,8 +8,6 @@ import TandemSDK
 struct DirectChat: Sendable {
     private static let delayNotice =
         "Because of a technical problem, the visitor's messages in this chat are delayed. They will follow."
-    /// A flow that ended this long after the visitor's last message may have left a question unanswered.
-    private static let unansweredAfter: TimeInterval = 10
 
     let messages: DirectMessages
     let cluster: TandemClient
@@ -44,7 +43,9 @@ struct DirectChat: Sendable {
         guard let lease = conversation.lease else { return }
         if let end = lease.releasedAt {
             let recent = try await cluster.messages(in: conversation.id, limit: ChatAccess.recentMessages)
-            if recent.contains(where: { $0.from == "customer" && $0.time > end - Self.unansweredAfter }) { return }
+            if recent.contains(where: { $0.from == "customer" && $0.time > end - LostSecrets.unansweredAfter }) {
+                return
+            }
             // The cluster refuses the message itself.
             if conversation.endedAt != nil { return }
             try await cluster.postOnce(Self.delayNotice, in: conversation.id, key: "delay-\(lease.number)")

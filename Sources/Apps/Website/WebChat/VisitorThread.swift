@@ -1,4 +1,5 @@
 import AppCore
+import Database
 import FlowEngine
 import FlowRuns
 import Foundation
@@ -38,20 +39,31 @@ struct VisitorThread: Sendable {
         let files = Attachments(services)
         let attachments = try await files.attachments(message.files, of: session.fileOwner)
         let offering = try message.choice.map { try MessageID($0.message, in: session.conversations) }
+        let deployment = visitor.deployment
+        var concernsFlow = deployment.flow != nil || session.details.visit != nil
+        var isSuspect = false
+        if concernsFlow, let latest = session.conversations.last {
+            isSuspect = try await LostSecrets(services).mayInclude(.init(at: services.now), after: latest) {
+                try await self.flows.usableProgram(deployment.flow, for: deployment.division)
+            }
+        }
+        let flows = self.flows.forMessage(in: "\(session.conversations)", isSuspect: isSuspect)
         var delivery = InboundMessages.Delivery(
             current: session.conversations.last, refusalAfterEnd: session.mode == .chat ? Self.chatEnded : nil,
-            open: { try await open(visitor, with: message) },
+            open: { try await open(visitor, with: message, flows) },
             message: { conversation in
                 try await files.link(message.files, to: conversation)
                 var posted = message.content(in: conversation, offering: offering)
                 posted.attachments = attachments
-                return try await flows.screen(
+                let shown = try await flows.screen(
                     posted, in: conversation, key: message.clientId, isSensitive: message.sensitive == true)
+                if shown.text != posted.text { concernsFlow = true }
+                return shown
             })
         delivery.directForm = { message.content(in: $0, offering: offering) }
         let receipt = try await InboundMessages(channel: WebChat.channel, services).deliver(
             message.clientId, in: session.id, delivery)
-        if visitor.deployment.flow != nil || session.details.visit != nil {
+        if concernsFlow {
             try await flows.didPost(receipt.number, in: receipt.conversation, key: message.clientId)
         }
         return MessageID(conversation: receipt.conversation, number: receipt.number)
@@ -140,7 +152,7 @@ struct VisitorThread: Sendable {
 
     /// Creates the conversation, or reopens it within the queue's threading window.
     /// The session's id makes this repeatable.
-    private func open(_ visitor: Visitor, with message: NewWidgetMessage) async throws -> String {
+    private func open(_ visitor: Visitor, with message: NewWidgetMessage, _ flows: FlowChannel) async throws -> String {
         let session = visitor.session
         let deployment = visitor.deployment
         try await requireOpen(deployment, for: session.mode)

@@ -3,7 +3,7 @@
 import pytest
 
 from support.feed import postgres_client
-from support.flow_runs import CONCEALED, Caller, Chatter, publish_flow, step
+from support.flow_runs import CONCEALED, PLEASE_REPEAT, Caller, Chatter, publish_flow, step
 from support.retention import run_job
 from support.waiting import until, until_equal
 
@@ -55,37 +55,52 @@ def test_runs_are_deleted_after_400_days(stack, centre):
     until_equal(lambda: [run["id"] for run in centre.integration.get("/flow-runs")["items"]], [calls[399].run_id])
 
 
-def miss_a_secret(stack, centre, *steps):
+def miss_a_secret(stack, centre, *steps, **queue):
     """Returns a chat whose sensitive question has just run out of time, in a flow that continues with `steps`."""
     pin = step("pin", "ask", text="PIN?", sensitive=True, saveAs="pin", timeoutSeconds=60, invalid=steps[0]["id"])
     flow = publish_flow(centre, step("echo", "say", text="You said {{message}}"), pin, *steps, inputs=["message"])
-    chat = Chatter(centre, flow, centre.queue(), mode="messaging")
+    chat = Chatter(centre, flow, centre.queue(**queue), mode="messaging")
     chat.question()
     stack.advance(seconds=61)
     return chat
 
 
-@pytest.mark.parametrize("is_sent", [True, False])
-def test_a_late_secret_is_concealed_and_does_not_answer_the_next_question(stack, centre, is_sent):
+def around_notice(texts):
+    """Leaves out the one request to repeat, which can come before or after the flow's next message."""
+    return [text for text in texts if text != PLEASE_REPEAT] if texts.count(PLEASE_REPEAT) == 1 else []
+
+
+def test_a_late_secret_is_concealed_and_does_not_answer_the_next_question(stack, centre):
     name = step("name", "ask", text="Name?", saveAs="name", timeoutSeconds=900, retries=0, invalid="end")
     chat = miss_a_secret(stack, centre, name, step("bye", "say", text="Bye, {{name}}"), step("end", "end"))
     until_equal(chat.question, 4)
+    stack.advance(seconds=400)
 
-    if is_sent:
-        chat.send("hunter two")
-        until_equal(chat.question, 6)
-    stack.advance(seconds=6 if is_sent else 301)
+    chat.send("hunter two")
+    until(lambda: chat.question() > 5, "the repeated question")
+    stack.advance(seconds=6)
     chat.send("Zoe")
 
     chat.ended("completed")
-    texts = [text for _, text in centre.transcript(chat.conversation)]
-    assert texts[2:] == ["PIN?", "Name?", *[CONCEALED, "Name?"] * is_sent, "Zoe", "Bye, Zoe"]
+    assert around_notice(chat.visitor.texts())[2:] == ["PIN?", "Name?", CONCEALED, "Name?", "Zoe", "Bye, Zoe"]
 
 
-def test_a_late_secret_that_reopens_the_thread_is_concealed_from_the_new_run(stack, centre):
+@pytest.mark.parametrize("threading_hours", [72, 0])
+def test_a_secret_that_comes_two_days_late_is_concealed_from_the_new_run(stack, centre, threading_hours):
+    chat = miss_a_secret(stack, centre, step("end", "end"), threadingHours={"message": threading_hours})
+    chat.ended("completed")
+    stack.advance(days=2)
+
+    assert (chat.visitor.say("hunter two") == chat.conversation) == bool(threading_hours)
+
+    until_equal(lambda: around_notice(chat.visitor.texts())[3:], [CONCEALED, f"You said {CONCEALED}", "PIN?"])
+
+
+def test_a_new_conversation_long_after_a_missed_secret_is_readable(stack, centre):
     chat = miss_a_secret(stack, centre, step("end", "end"))
     chat.ended("completed")
+    stack.advance(days=4)
 
-    chat.send("hunter two")
+    chat.send("Hello")
 
-    until_equal(lambda: chat.visitor.texts()[3:], [CONCEALED, f"You said {CONCEALED}", "PIN?"])
+    until_equal(lambda: chat.visitor.texts()[3:], ["Hello", "You said Hello", "PIN?"])

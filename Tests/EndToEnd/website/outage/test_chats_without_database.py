@@ -234,7 +234,7 @@ def test_an_answer_to_a_flow_waits_and_is_then_concealed(stack, centre, apps, po
 
 
 @pytest.mark.parametrize(("seconds", "ending"), [(70, "transferred"), (1000, "expired"), (None, "transferred")])
-def test_only_an_outage_conceals_a_very_late_answer(stack, centre, apps, postgres, seconds, ending):
+def test_a_very_late_answer_is_concealed(stack, centre, apps, postgres, seconds, ending):
     queue = centre.queue()
     exits = {"invalid": "agent", "timeout": "agent", "retries": 0}
     question = step("pin", "ask", text="PIN?", sensitive=True, saveAs="pin", timeoutSeconds=60, **exits)
@@ -254,7 +254,6 @@ def test_only_an_outage_conceals_a_very_late_answer(stack, centre, apps, postgre
     with postgres.stopped():
         refused(attempt(customer.visitor.api, answer), 503)
     apps.wait_until_ready()
-    # An ordinary timeout conceals a late answer for five minutes.
     stack.advance(seconds=310)
     sent = send(customer.visitor.api, answer)
     stack.advance(seconds=10)
@@ -263,7 +262,7 @@ def test_only_an_outage_conceals_a_very_late_answer(stack, centre, apps, postgre
         send(customer.visitor.api, message("Hello?"))
 
     said = [text for sender, text in centre.transcript(customer.conversation) if sender == "customer"]
-    assert said == ["Hi", CONCEALED if seconds else "73914", "Hello?"]
+    assert said == ["Hi", CONCEALED, "Hello?"]
 
 
 def test_the_rate_limit_and_a_withdrawn_origin_still_apply(centre, postgres):

@@ -36,6 +36,14 @@ package struct FlowProgram: Sendable {
     /// The bots of all its flows.
     package var bots: Set<String> { Set(flows.values.flatMap(\.references).filter { $0.kind == .bots }.map(\.id)) }
 
+    /// Whether it has a sensitive question, an authentication or a bot.
+    package var mayAskForSecrets: Bool {
+        !bots.isEmpty
+            || flows.values.flatMap(\.steps).contains {
+                $0.fields["sensitive"]?.flag == true || $0.kind is AuthenticateStep.Type
+            }
+    }
+
     /// Makes all later turns of this program and its copies share one budget. They fail once it is exhausted.
     package mutating func limitRehearsals() {
         rehearsalBudget = SharedStepBudget(FlowLimits.rehearsalExpressionSteps, "in one check or simulation")

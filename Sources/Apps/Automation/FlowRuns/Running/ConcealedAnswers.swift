@@ -23,13 +23,15 @@ struct ConcealedAnswers {
 
     /// Decides once whether a message is concealed, and stores its text if the run needs it.
     /// - Returns: the text for the transcript; nil if the message is posted as it is.
-    func replacement(for text: String, key: String, isSensitive: Bool, isButton: Bool) async throws -> String? {
-        let late = LateAnswers(services: services)
+    func replacement(
+        for text: String, key: String, isSensitive: Bool, isButton: Bool, isSuspect: Bool, late: LateAnswers
+    ) async throws -> String? {
+        let isTyped = !isButton && !text.isEmpty
         let known = try await services.database.query(
             """
             SELECT is_concealed, shown, is_concealing, late_is_concealed, coalesce(masks, late_masks) AS masks
             FROM (SELECT) one
-            LEFT JOIN (\(sql: late.masking(in: conversation))) late ON \(!isButton)
+            LEFT JOIN (\(sql: late.masking(in: conversation))) late ON \(isTyped)
             LEFT JOIN flow_run_inputs ON conversation = \(conversation) AND key = \(sql: hash(key))
             LEFT JOIN (
                 SELECT is_concealing, masks FROM flow_runs JOIN flow_run_states USING (id)
@@ -40,12 +42,13 @@ struct ConcealedAnswers {
             return try known.decode(Decision.self).replacement
         }
         let isConcealing: Bool? = try known.optional("is_concealing")
-        let isLateSecret: Bool? = try known.optional("late_is_concealed")
+        let isLateSecret: Bool? = try isSuspect && isTyped ? true : known.optional("late_is_concealed")
         // The customer has moved on to another question.
         if isButton { try await late.didArrive(in: conversation, isAsked: false, services.database) }
         guard isConcealing != nil || isLateSecret != nil else { return isSensitive ? Masking.placeholder : nil }
         let isAsked = isConcealing == true
-        let isSensitive = isSensitive || isLateSecret == true
+        let isGuess = isLateSecret == true && !isAsked && !isSensitive
+        let isSensitive = isSensitive || isGuess
         var shown: String?
         if !isAsked, !isSensitive, try known.optional("masks", as: String.self) != nil {
             let masked = SpokenMasking.masked(text, formats: try known.json("masks"))
@@ -58,24 +61,25 @@ struct ConcealedAnswers {
             if isLateSecret != nil { try await late.didArrive(in: conversation, isAsked: isAsked, transaction) }
             let rows = try await transaction.query(
                 """
-                INSERT INTO flow_run_inputs (conversation, key, is_concealed, sealed, shown, time)
+                INSERT INTO flow_run_inputs (conversation, key, is_concealed, sealed, shown, time, is_guess)
                 VALUES (\(conversation), \(sql: hash(key)), \(isConcealed), \(sealed), \(shown),
-                    \(services.now))
+                    \(services.now), \(isGuess))
                 ON CONFLICT (conversation, key) DO UPDATE SET key = excluded.key RETURNING is_concealed, shown
                 """)
             return try rows[0].decode(Decision.self).replacement
         }
     }
 
-    /// Records a message's number. Returns false if it was not sent during a run.
-    func record(_ number: Int, key: String) async throws -> Bool {
-        try await !services.database.query(
+    /// Records a message's number.
+    /// - Returns: whether it was concealed without being known as a secret; nil if no run concerns it.
+    func record(_ number: Int, key: String) async throws -> Bool? {
+        try await services.database.query(
             """
             UPDATE flow_run_inputs SET number = \(number) WHERE conversation = \(conversation)
                 AND key = \(sql: hash(key))
-            RETURNING number
+            RETURNING is_guess
             """
-        ).isEmpty
+        ).first?.optional("is_guess")
     }
 
     /// Returns the text of a placeholder. If the channel has not recorded the number yet, it is the newest without one.

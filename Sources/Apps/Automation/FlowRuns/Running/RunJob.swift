@@ -70,8 +70,9 @@ struct RunJob {
         } else if effects.leaseState == "active" {
             try await effects.fallBack()
         }
-        if effects.leaseState == "expired", progress?.isOnCall != true {
-            try await LateAnswers(services: store.services).expect(for: run, afterOutage: true)
+        let isSecretOpen = progress?.flow.expectsSensitiveMessage == true
+        if effects.leaseState == "expired" || isSecretOpen, progress?.isOnCall != true {
+            try await LateAnswers(services: store.services).expect(for: run)
         }
         let isQueued = effects.leaseState == "transferred" || effects.leaseState == "expired"
         try await store.finish(
@@ -115,7 +116,7 @@ struct RunJob {
     private mutating func timeOut() async throws {
         let hadOutage = progress.waitingSince ?? .distantPast < services.availableSince
         if hadOutage || progress.flow.expectsSensitiveMessage {
-            try await LateAnswers(services: services).expect(for: run, afterOutage: hadOutage)
+            try await LateAnswers(services: services).expect(for: run)
         }
         if progress.flow.expectsSensitiveMessage { progress.hasMissedSecret = true }
         progress.step(.timeout, of: program, now: services.now)

@@ -86,10 +86,11 @@ struct ReceiveJob: ChannelJob {
         let text = button?.label ?? (message.text.nonBlank == nil ? placeholder : message.text)
         let posts = Self.posts(for: message, text: text)
         let lost = LostMessages(context: context)
+        let secrets = try await LostSecrets(services)
         var opening = received
         var isSensitive = false
         if let first = posts.first {
-            switch try await lost.absorb(entry, as: first, in: thread) {
+            switch try await lost.absorb(entry, as: first, in: thread, after: secrets.rollbacks) {
             case .new: break
             case .absorbed: return current
             case .secret(let shown):
@@ -97,6 +98,7 @@ struct ReceiveJob: ChannelJob {
                 isSensitive = true
             }
         }
+        let flows = try await flowChannel(for: entry, in: thread, secrets, context)
         let files = message.unlistedFiles + posts.flatMap(\.attachments).compactMap(Attachments.fileID)
         for (index, post) in posts.enumerated() {
             let key = "\(message.externalId.digest.prefix(40))-\(index)"
@@ -125,8 +127,7 @@ struct ReceiveJob: ChannelJob {
                     return shown
                 })
             delivery.fingerprint = message.fingerprint.map { "\($0.digest.prefix(32))-\(index)" }
-            let receipt = try await InboundMessages(channel: context.channel, services).deliver(
-                key, in: thread.id, delivery)
+            guard let receipt = try await deliver(delivery, key: key, in: thread, context) else { continue }
             current = receipt.conversation
             if index == 0 { try await inbox.locate(entry, at: receipt.number, in: receipt.conversation) }
             try await flows.didPost(receipt.number, in: receipt.conversation, key: key)
@@ -139,6 +140,32 @@ struct ReceiveJob: ChannelJob {
         }
         try await inbox.finish(entry)
         return current
+    }
+
+    private func flowChannel(
+        for entry: Inbox.Entry, in thread: ChannelThread, _ secrets: LostSecrets, _ context: ChannelContext
+    ) async throws -> FlowChannel {
+        let account = context.account
+        let arrival = LostSecrets.Arrival(
+            at: entry.time, mayBeRepeated: true, writtenAt: LostMessages(context: context).statedTime(of: entry.message)
+        )
+        let isSuspect = try await secrets.mayInclude(arrival, after: thread.conversation) {
+            try await flows.usableProgram(account.routing.route(for: entry.message).flow, for: account.division)
+        }
+        return flows.forMessage(
+            in: "ARRAY(SELECT conversation FROM channel_conversations WHERE thread = \(thread.id))",
+            isSuspect: isSuspect)
+    }
+
+    /// Returns nil if the cluster has the message from before a rollback, masked in another way.
+    private func deliver(
+        _ delivery: InboundMessages.Delivery, key: String, in thread: ChannelThread, _ context: ChannelContext
+    ) async throws -> InboundMessages.Receipt? {
+        do {
+            return try await InboundMessages(channel: context.channel, services).deliver(key, in: thread.id, delivery)
+        } catch let error as TandemError where error.isKeyReused && delivery.fingerprint != nil {
+            return nil
+        }
     }
 
     /// Splits content that is too much for one message of the cluster.

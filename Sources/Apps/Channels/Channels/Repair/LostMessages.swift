@@ -26,8 +26,6 @@ struct LostMessages {
 
     /// Leaves out the stand-ins that have nothing for an adapter to refer to.
     static let hasFacts: SQL = "(reference <> '' OR details <> '{}')"
-    /// Providers repeat a message for this long.
-    private static let redeliveryPeriod: TimeInterval = 7 * 86_400
     /// An SMS centre repeats an unacknowledged message soon after the next bind.
     private static let rebindPeriod: TimeInterval = 600
     /// No customer receives a reply and answers it within this time.
@@ -84,13 +82,14 @@ struct LostMessages {
     }
 
     /// Finishes the entry if the cluster already has its message, and stores its lost files again.
-    func absorb(_ entry: Inbox.Entry, as post: NewMessage, in thread: ChannelThread) async throws -> Match {
-        let rollbacks = try await DatabaseRollbacks(services).detected(after: services.now - Self.redeliveryPeriod)
+    func absorb(
+        _ entry: Inbox.Entry, as post: NewMessage, in thread: ChannelThread, after rollbacks: [DatabaseRollback]
+    ) async throws -> Match {
         guard let start = rollbacks.map(\.start).min() else { return .new }
         let byText = Self.mark(text: post.text, files: post.attachments, from: thread.address)
         let bySecret = try payload(masking: post.text, from: thread.address)
         // The same words are another message if they were written later.
-        let stated = (entry.message.sentAt ?? entry.message.writtenAt).map { services.now + $0.timeIntervalSinceNow }
+        let stated = statedTime(of: entry.message)
         let resumedAt = entry.message.connectedAt.map { max($0, rollbacks[0].detectedAt) }
         let isGuess = resumedAt.map { entry.time < $0 + Self.rebindPeriod } ?? false
         let earliest = isGuess ? start : min(stated ?? entry.time, entry.time) - 1
@@ -126,6 +125,11 @@ struct LostMessages {
             try await thread.deleteIfEmpty(in: transaction)
         }
         return .absorbed
+    }
+
+    /// Returns the provider's or the sender's time of a message, on the applications' clock.
+    func statedTime(of message: IncomingMessage) -> Date? {
+        (message.sentAt ?? message.writtenAt).map { services.now + $0.timeIntervalSinceNow }
     }
 
     /// After a reply, the same words can be a new answer, such as a second "Yes".
