@@ -196,7 +196,7 @@ public struct AssembledNode: Sendable {
             logger.debug("shard \(shard) is led by \(leader?.name ?? "nobody")")
         }
         let log = try ReplicatedLog(
-            settings, recovered: storage.recovered,
+            settings, recovered: storage.takeRecovered(),
             writer: storage.writer, snapshotStorage: storage.snapshotStorage, loop: NIOEntityLoop(control.next()),
             clock: clock)
         // A new log counts as a forced recovery, which the start time identifies.

@@ -44,6 +44,9 @@ struct TandemNode: AsyncParsableCommand {
             print("\(file): the configuration of node \(configuration.node) is fine")
             return
         }
+        if !Allocator.returnFreedMemoryInBackground() {
+            logger.notice("jemalloc has no background threads, so freed memory returns to the system late")
+        }
         SchedulingPolicy.preferThroughput()
         try await AssembledNode(configuration, credentials, testClock: testClock, logger: logger).run()
     }

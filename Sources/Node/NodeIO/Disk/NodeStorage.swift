@@ -1,11 +1,17 @@
 public import Cluster
 public import NodeLog
 public import Primitives
+internal import Synchronization
 
 /// The data directory of a node: opened, recovered, and written by a thread of its own.
 public struct NodeStorage: Sendable {
-    /// The contents of the log at the start.
-    public let recovered: RecoveredLog
+    private final class Recovery: Sendable {
+        let log = Mutex(RecoveredLog.of([]))
+    }
+
+    private let recovery = Recovery()
+    /// The contents of the log at the start, until ``takeRecovered()``.
+    public var recovered: RecoveredLog { recovery.log.withLock { $0 } }
     /// The number of this start; higher than that of every earlier one.
     public let life: UInt64
     /// The shard map that this node followed last; nil before there was one.
@@ -44,7 +50,7 @@ public struct NodeStorage: Sendable {
         if found == nil { try notes.keep(FormatVersion.newest.encoded, as: Self.creatorNote) }
         // The oldest format is always safe, so an unreadable note does not stop the node.
         foundingFormat = (try? FormatVersion(decoding: notes.kept(Self.creatorNote) ?? [])) ?? .oldest
-        self.recovered = recovered
+        recovery.log.withLock { $0 = recovered }
         life = try LifeFile.next(try POSIXDisk(root: directory), now: now)
         map = try SnapshotFiles.keptMap(on: try POSIXDisk(root: directory))
         snapshotStorage = SnapshotThread(try POSIXDisk(root: directory), reading: try POSIXDisk(root: directory))
@@ -52,6 +58,9 @@ public struct NodeStorage: Sendable {
         thread.start()
         writer = LogThreadWriter(thread)
     }
+
+    /// Returns ``recovered`` and empties it, so that its entries do not stay in memory for as long as the node runs.
+    public func takeRecovered() -> RecoveredLog { recovery.log.withLock { exchange(&$0, with: .of([])) } }
 
     private static let creatorNote = "created-by"
 

@@ -1,8 +1,9 @@
 /// Consecutive stubs in one allocation, with a summary that lets a query skip them all.
 struct StubPage {
-    private static let filterWords = 128
+    /// With the array's header, this is 1 KiB.
+    private static let filterWords = 124
     /// An array's own growth would leave up to half of the memory unused.
-    private static let spareBytes = 512
+    private static let spareBytes = 128
 
     private(set) var bytes: [UInt8] = []
     private(set) var lastCreated: UInt32 = 0

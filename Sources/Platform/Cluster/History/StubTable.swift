@@ -3,7 +3,9 @@ package import Primitives
 
 /// The stubs of a shard in id order. Page boundaries are local to a replica: neither encoding nor hash depends on them.
 package struct StubTable {
-    private static let pageBytes = 16 << 10
+    /// These fit jemalloc's size classes of 14 and 12 KiB. A larger allocation takes an extra page.
+    private static let pageBytes = 14_000
+    private static let decodedPageBytes = 12_000
 
     /// No page is empty.
     private var pages: [StubPage] = []
@@ -167,7 +169,7 @@ extension StubTable: WireValue {
             if stub.isIdle { idleCounts[stub.kind, default: 0] += 1 }
             hash &+= Self.hash(of: stub)
             packed += stub.bytes
-            guard packed.count > Self.pageBytes * 3 / 4 || position == count - 1 else { continue }
+            guard packed.count > Self.decodedPageBytes || position == count - 1 else { continue }
             pages.append(StubPage(packed))
             packed.removeAll(keepingCapacity: true)
         }

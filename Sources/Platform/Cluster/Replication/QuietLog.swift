@@ -2,6 +2,8 @@
 /// records would otherwise cause.
 package struct QuietLog {
     private var lastBytes = 0
+    /// Whether the log was the same at the last two checks.
+    package private(set) var isQuiet = false
 
     package init() {}
 
@@ -10,7 +12,8 @@ package struct QuietLog {
     ///   - bytes: the size of the records since the last snapshot.
     ///   - threshold: the size at which a busy group takes one.
     package mutating func check(bytes: Int, threshold: Int) -> Bool {
-        defer { lastBytes = bytes }
-        return bytes == lastBytes && bytes > threshold / 4
+        isQuiet = bytes == lastBytes
+        lastBytes = bytes
+        return isQuiet && bytes > threshold / 16
     }
 }

@@ -121,8 +121,9 @@ extension RaftDriver {
         tickPurge()
         guard now - compactedAt > Self.compaction else { return }
         compactedAt = now
-        for case .some(let group) in groups where group.snapshots.isDueWhileQuiet(every: settings.snapshotBytes) {
-            queueSnapshot(group)
+        for case .some(let group) in groups {
+            if group.snapshots.isDueWhileQuiet(every: settings.snapshotBytes) { queueSnapshot(group) }
+            if group.snapshots.quiet.isQuiet { group.raft.dropTrailingEntries() }
         }
         let enqueue = enqueue
         writer.compact(keeping: Self.segmentsKept) { enqueue(.pinning($0)) }

@@ -29,7 +29,7 @@ struct SnapshotProgress {
     var isRenewed = false
     /// The snapshot found at startup, until the shard opens.
     var restored: GroupSnapshot?
-    private var quiet = QuietLog()
+    private(set) var quiet = QuietLog()
 
     var isIdle: Bool { if case .idle = phase { true } else { false } }
 

@@ -120,6 +120,8 @@ extension ShardCore {
         }
         cooling = warm
         warm = []
+        // An empty slice retains its committed records.
+        if pending.isEmpty { pending = [] }
         // A dictionary keeps its capacity when entities are evicted.
         if cells.capacity > 8 * (cells.count + 64) {
             cells = Dictionary(uniqueKeysWithValues: cells.map { ($0.key, $0.value) })

@@ -20,7 +20,8 @@ struct ShardStreams {
         mutating func drop(upTo: UInt64) {
             guard upTo >= first else { return }
             let count = min(Int(upTo - first + 1), messages.count)
-            messages.removeFirst(count)
+            // An empty slice would retain the dropped messages.
+            if count == messages.count { messages = [] } else { messages.removeFirst(count) }
             first += UInt64(count)
         }
 

@@ -21,6 +21,9 @@ extension RaftGroup {
         configurations.compact(to: mark.index)
     }
 
+    /// Drops the entries that the newest snapshot covers. A follower that still lacks one then needs the snapshot.
+    public mutating func dropTrailingEntries() { log.compact(to: log.snapshot, trailing: 0) }
+
     /// Replaces the log up to a snapshot's mark with that snapshot (Raft paper, 7; thesis, 5.3).
     ///
     /// The driver must have stored the snapshot, and restores the application from it if this returns true. The

@@ -71,7 +71,8 @@ package struct RaftLog: Sendable {
             bytes = bytes + entry.size
         }
         guard index > base.index, let term = term(at: index) else { return }
-        slots.removeSubrange(...slot(index))
+        // A new array, because the old one has the capacity of the longest log.
+        slots = Array(slots[(slot(index) + 1)...])
         base = LogPosition(index: index, term: term)
     }
 
