@@ -11,7 +11,8 @@ public struct DataKeysState: Entity, Equatable {
     public static var kind: EntityKind { .keys }
     public static var passivates: Bool { true }
     public static var dueCommand: DataKeysCommand { .due }
-    public static func recoveredCommand(_ shard: ShardID) -> DataKeysCommand { .due }
+    /// Keys depend on no shard, and expire only under a retention permit.
+    public static func recoveredCommand(_ shard: ShardID) -> DataKeysCommand { .view }
     public static func freshSoft() -> Soft { Soft() }
     public static func id(of customer: CustomerID) -> EntityID { EntityID(.keys, customer.key) }
 

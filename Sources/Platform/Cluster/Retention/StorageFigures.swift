@@ -19,6 +19,7 @@ public struct StorageFigures: Sendable {
             sum.resident[id.kind, default: (0, 0)].count += 1
             if case .passivated(_, let bytes) = resident { sum.resident[id.kind]?.bytes += bytes.count }
         }
+        sum.resident[.keys, default: (0, 0)].bytes += core.packedKeys.allocatedBytes
         let (state, settings) = (core.state, core.settings)
         let partBytes = settings.history?.partBytes ?? 0
         sum.evicted += state.history.stubs.endedCount

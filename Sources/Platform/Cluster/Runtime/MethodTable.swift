@@ -55,6 +55,8 @@ public struct MethodTable: Sendable {
         return mirror.children.first?.label ?? "\(command)"
     }
 
+    func functions(of kind: EntityKind) -> EntityFunctions? { entries[kind] }
+
     func cell(for id: EntityID) -> EntityCell? { entries[id.kind]?.cell(key: id.key) }
 
     /// Returns a new cell with this committed state, or nil if the state does not decode.

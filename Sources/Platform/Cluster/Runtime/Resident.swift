@@ -50,6 +50,10 @@ extension ShardCore {
 
     /// Returns the entity's active cell, and creates one for an unknown entity. Returns nil for an unknown kind.
     func cell(_ id: EntityID) -> EntityCell? {
+        if let packed = packed(id) {
+            cells[id] = packed
+            _ = packedKeys.remove(id.key)
+        }
         let cell: EntityCell
         switch cells[id] {
         case .active(let found)?: cell = found
@@ -73,9 +77,26 @@ extension ShardCore {
         if cell.kind.passivates { warm.insert(id) }
     }
 
+    func passivate(_ id: EntityID, _ cell: EntityCell, as bytes: [UInt8]) {
+        let isPacked = id.kind == .keys && cell.nextDue == nil && packedKeys.insert(bytes, for: id.key)
+        cells[id] = isPacked ? nil : .passivated(cell.kind, bytes)
+    }
+
+    /// Returns an entity that is in memory, whether or not it is packed.
+    func resident(_ id: EntityID) -> Resident? { cells[id] ?? packed(id) }
+
+    var packedEntities: [EntityID] { packedKeys.keys().map { EntityID(.keys, $0) } }
+
+    private func packed(_ id: EntityID) -> Resident? {
+        guard id.kind == .keys, let bytes = packedKeys[id.key], let kind = settings.table.functions(of: id.kind) else {
+            return nil
+        }
+        return .passivated(kind, bytes)
+    }
+
     /// Returns an entity's committed state, without activating it.
     func committed(_ id: EntityID) -> (any Entity)? {
-        cells[id].flatMap { $0.isCommitted ? $0.activated(id.key).committed : nil }
+        resident(id).flatMap { $0.isCommitted ? $0.activated(id.key).committed : nil }
     }
 
     /// Returns the entity's cell if it is active. An entity with uncommitted events always is.
@@ -116,7 +137,7 @@ extension ShardCore {
             }
             let bytes = cell.encoded.trimmed
             stateHash.passivates(id, bytes)
-            cells[id] = .passivated(cell.kind, bytes)
+            passivate(id, cell, as: bytes)
         }
         cooling = warm
         warm = []

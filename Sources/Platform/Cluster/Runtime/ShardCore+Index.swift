@@ -15,7 +15,8 @@ extension ShardCore {
     /// Returns at least the first `limit` matches among the entities in memory, in any order.
     func residentKeys(of kind: EntityKind, matching query: IndexQuery, after: String, limit: Int) -> [String] {
         guard !query.clauses.isEmpty else {
-            return KeyList.select(from: cells.keys, kind: kind, after: after, limit: limit).keys
+            let packed = kind == .keys ? packedKeys.keys(after: after, limit: limit) : []
+            return packed + KeyList.select(from: cells.keys, kind: kind, after: after, limit: limit).keys
         }
         refreshIndexes()
         let keys = indexes.byKind[kind]?.keys(matching: query, after: after, limit: limit) ?? []

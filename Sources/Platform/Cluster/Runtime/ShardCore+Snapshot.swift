@@ -33,7 +33,7 @@ extension ShardCore {
     private func sliced(through index: UInt64) -> SnapshotInSlices {
         var writer = ByteWriter(reserving: 1 << 12)
         state.encode(into: &writer)
-        let known = cells.compactMap { $0.value.isCommitted ? $0.key : nil }.sorted()
+        let known = (packedEntities + cells.compactMap { $0.value.isCommitted ? $0.key : nil }).sorted()
         writer.writeCount(known.count)
         return SnapshotInSlices(
             index: index, parts: state.archive.parts, laterSeries: state.laterSeries, writer: writer, left: known[...])
@@ -62,7 +62,7 @@ extension ShardCore {
             if slices.large[id] != nil { return writePiece(of: id, into: &slices) }
             slices.left.removeFirst()
             slices.writer.write(id)
-            slices.writer.write(bytes: slices.early.removeValue(forKey: id) ?? cells[id]?.encoded ?? [])
+            slices.writer.write(bytes: slices.early.removeValue(forKey: id) ?? resident(id)?.encoded ?? [])
         }
     }
 
@@ -106,6 +106,7 @@ extension ShardCore {
         let restored = try ShardState(fromSnapshot: &reader, index: index)
         let count = try reader.readCount(each: 4)
         for id in cells.keys.sorted() { forget(id) }
+        packedKeys = PackedStates()
         stateHash = StateHash()
         checks = []
         indexes = ShardIndexes()
@@ -116,7 +117,7 @@ extension ShardCore {
             try cell.restore(bytes, key: id.key)
             arm(id, cell)
             indexes.update(id, from: .init(nil), to: .init(cell.committed))
-            if cell.isPassivatable { cells[id] = .passivated(cell.kind, bytes) }
+            if cell.isPassivatable { passivate(id, cell, as: bytes) }
             stateHash.add(id, bytes, isPassivatable: cell.isPassivatable)
         }
         try reader.finish()

@@ -118,6 +118,8 @@ final class ShardCore {
     /// Evicted entities that are being read.
     var loading: Set<EntityID> = []
     var cells: [EntityID: Resident] = [:]
+    /// The key store's passivated entities that have no timer. They are not in ``cells``, and cannot move to disk.
+    var packedKeys = PackedStates()
     var indexes = ShardIndexes()
     /// The candidates for passivation: `warm` were used since the last sweep, and `cooling` in the period before.
     var warm: Set<EntityID> = []

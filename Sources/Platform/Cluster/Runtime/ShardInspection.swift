@@ -80,6 +80,7 @@ extension ShardCore {
                 found.passivated[id] = (bytes, entity)
             }
         }
+        for id in packedEntities { found.all[id] = committed(id) }
         if found.passivated.count > passivated {
             found.passivated = found.passivated.filter { cells[$0.key] != nil && active($0.key) == nil }
         }
