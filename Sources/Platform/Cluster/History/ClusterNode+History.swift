@@ -64,7 +64,8 @@ extension ClusterNode {
                 do throws(ArchiveError) {
                     pick(from: try reader.block(after: UInt64(entry - 1), part: part, group: source.number))
                 } catch {
-                    complete([])
+                    // A file has thousands of states, and no replica may have a whole copy.
+                    pick(from: reader.salvageBlock(with: UInt64(entry), part: part, group: source.number))
                     // Archive repair then fetches the file from another replica.
                     if case .damaged(let name) = error {
                         snapshotStorage.run { $0.quarantine(name, group: source.number) }

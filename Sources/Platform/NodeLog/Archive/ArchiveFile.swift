@@ -4,12 +4,13 @@ struct ArchiveFile {
     let group: UInt32
     let footer: ArchiveFooter
     let directory: ArchiveDirectory
-
-    var path: String { name.path(in: group) }
+    let path: String
 
     /// - Parameter known: an earlier read of the file, which is reused if the file is unchanged.
-    init(_ disk: any Disk, _ name: ArchiveName, in group: UInt32, known: ArchiveFile? = nil) throws(ArchiveError) {
-        let path = name.path(in: group)
+    init(
+        _ disk: any Disk, _ name: ArchiveName, in group: UInt32, isQuarantined: Bool = false, known: ArchiveFile? = nil
+    ) throws(ArchiveError) {
+        let path = name.path(in: group) + (isQuarantined ? LogPath.damaged : "")
         let damaged = ArchiveError.damaged(name)
         let file = try ArchiveError.onDisk { () throws(DiskError) in try disk.open(path, creating: false) }
         defer { file.close() }
@@ -35,6 +36,7 @@ struct ArchiveFile {
         guard let directory = raw.flatMap(ArchiveDirectory.init) else { throw damaged }
         self.name = name
         self.group = group
+        self.path = path
         self.footer = footer
         self.directory = directory
     }

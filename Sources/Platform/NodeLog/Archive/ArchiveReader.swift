@@ -43,6 +43,20 @@ public struct ArchiveReader {
         }
     }
 
+    /// Returns the block with an ownerless entry from a quarantined file, or nothing if that block is damaged too.
+    public func salvageBlock(with number: UInt64, part: UInt64, group: UInt32) -> [ArchivedEntry] {
+        for stored in (try? disk.list(ArchiveName.folder(of: group))) ?? [] where stored.hasSuffix(LogPath.damaged) {
+            guard let name = ArchiveName(file: String(stored.dropLast(LogPath.damaged.count))),
+                name.parts.contains(part),
+                let file = try? ArchiveFile(disk, name, in: group, isQuarantined: true),
+                let block = file.directory.blocks.lastIndex(where: { $0.place.number <= number }),
+                let entries = try? file.block(block, on: disk)
+            else { continue }
+            return entries
+        }
+        return []
+    }
+
     /// Repeats a read whose file a concurrent merge has replaced.
     private static func retrying(
         _ read: () throws(ArchiveError) -> [ArchivedEntry]
