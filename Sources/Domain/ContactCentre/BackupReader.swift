@@ -90,8 +90,14 @@ public struct BackupReader: Sendable {
     /// A conversation that was lost with its shard counts as erased, because no erasure could find its key.
     private func isRetained(_ holder: KeyHolder, without erasing: Set<CustomerID>) async throws -> Bool {
         switch holder {
-        case .customer(let id): !erasing.contains(id)
-        case .conversation(let id): try await system.copy(of: id)?.state.isErased == false
+        case .customer(let id): return !erasing.contains(id)
+        case .conversation(let id):
+            do { return try await system.copy(of: id)?.state.isErased == false } catch CallError.notExecuted(
+                .unreadable)
+            {
+                // An erasure would have deleted its key. Failing would keep all erasures waiting for the key file.
+                return true
+            }
         }
     }
 

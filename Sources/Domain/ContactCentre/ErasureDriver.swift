@@ -17,6 +17,16 @@ public struct ErasureDriver: Sendable {
         /// The number of consecutive rounds in which all nodes reported no messages in flight. One round is not enough,
         /// because a shard can move between nodes during it.
         var settled = 0
+        /// Set once no covered erasure has a message that waits for an unreadable identifier.
+        var hasStarted = false
+    }
+
+    /// An erasure whose last attempt failed.
+    private struct Failure: Error, Equatable, CustomStringConvertible {
+        let erasure: UInt64
+        let reason: String
+
+        var description: String { "\(Erasure.name(of: erasure)) waits while the others continue: \(reason)" }
     }
 
     private let system: TandemSystem
@@ -33,10 +43,11 @@ public struct ErasureDriver: Sendable {
     public func run() async {
         var order: Order?
         var reason: String?
+        var failures: [Failure] = []
         while !Task.isCancelled {
             if node.leader(of: ErasureState.id) == node.id {
                 do {
-                    order = try await advance(order)
+                    order = try await advance(order, &failures)
                     reason = nil
                 } catch {
                     // The next round retries whatever failed.
@@ -50,33 +61,16 @@ public struct ErasureDriver: Sendable {
         }
     }
 
-    private func advance(_ order: Order?) async throws -> Order? {
+    /// - Parameter failures: the least recently tried comes first.
+    private func advance(_ order: Order?, _ failures: inout [Failure]) async throws -> Order? {
         let list = try await system.erasures.pending()
         let pending = list.erasures
-        for customer in list.keepingConversations where try await !isHeld([customer]) {
-            for id in try await linkedConversations(of: customer) {
-                _ = try await system.conversation(id).unlink(from: customer, dropping: [])
-            }
+        let isKnownAgain = try await restart(pending.filter { $0.stage == .purging }, &failures) { erasure in
+            try await unlinkKeptConversations(of: erasure, in: list)
+            return try await isKnown(erasure.customers)
         }
-        for erasure in pending where erasure.stage == .purging {
-            guard try await isKnown(erasure.customers) else { continue }
-            try await system.erasures.recordProgress(erasure.number, .erasing, openConversations: 0)
-            return order
-        }
-        erasing: for erasure in pending where erasure.stage == .erasing {
-            guard try await !isHeld(erasure.customers) else { continue }
-            var open: Set<ConversationID> = []
-            for customer in erasure.customers {
-                guard let own = try await erase(customer, in: erasure.number, of: list) else {
-                    break erasing
-                }
-                // Delete the keys last: new keys are created only for a customer that exists.
-                if own.isEmpty { try await KeyStore(system).erase(.customer(customer)) }
-                open.formUnion(own)
-            }
-            let stage: Erasure.Stage = open.isEmpty ? .purging : .erasing
-            try await system.erasures.recordProgress(erasure.number, stage, openConversations: UInt64(open.count))
-        }
+        if isKnownAgain { return order }
+        await eraseEntities(of: list, &failures)
         let purging = pending.filter { $0.stage == .purging }
         let steps: [UInt64] = purging.map(\.step) + list.retained.compactMap(\.released)
         guard var order = order ?? steps.max().map({ Order(number: $0) }) else { return nil }
@@ -86,6 +80,16 @@ public struct ErasureDriver: Sendable {
             order.settled = isSettled ? order.settled + 1 : 0
             return order
         }
+        if !order.hasStarted {
+            let covered = purging.filter { $0.step <= order.number }
+            let held = try await identifiersWithHeldMessages()
+            let isBlocked = try await restart(covered, &failures) { erasure in
+                try await awaitMessages(to: erasure.customers.flatMap { held[$0] ?? [] })
+                return false
+            }
+            if isBlocked { return order }
+            order.hasStarted = true
+        }
         guard try await purge(order.number) else { return order }
         for erasure in purging where erasure.step <= order.number {
             try await system.erasures.recordProgress(erasure.number, .done, openConversations: 0)
@@ -94,15 +98,109 @@ public struct ErasureDriver: Sendable {
         return nil
     }
 
+    /// Returns the erasures that meet the condition, or need an unreadable entity, to their first stage.
+    /// - Returns: whether there was one.
+    private func restart(
+        _ erasures: [Erasure], _ failures: inout [Failure], if condition: (Erasure) async throws -> Bool
+    ) async throws -> Bool {
+        var isRestarted = false
+        for erasure in erasures {
+            do { guard try await condition(erasure) else { continue } } catch let error as UnreadableEntity {
+                note(error, of: erasure, in: &failures)
+            }
+            try await system.erasures.recordProgress(erasure.number, .erasing, openConversations: 0)
+            isRestarted = true
+        }
+        return isRestarted
+    }
+
+    /// Runs the first stage of all erasures. A failure takes seconds, so those that have failed come last and take turns.
+    private func eraseEntities(of list: ErasureReply, _ failures: inout [Failure]) async {
+        let erasing = list.erasures.filter { $0.stage == .erasing }
+        let byNumber = Dictionary(grouping: erasing, by: \.number)
+        failures.removeAll { byNumber[$0.erasure] == nil }
+        let failed = Set(failures.map(\.erasure))
+        let retries: [Erasure] = failures.flatMap { byNumber[$0.erasure] ?? [] }
+        // This only saves a restart, because the purge checks again. So a node that is down may be ignored.
+        let held = retries.isEmpty ? nil : try? await identifiersWithHeldMessages()
+        for erasure in erasing.filter({ !failed.contains($0.number) }) + retries {
+            do {
+                guard try await eraseEntities(of: erasure, in: list, held: held ?? [:]) else { return }
+                failures.removeAll { $0.erasure == erasure.number }
+            } catch {
+                return note(error, of: erasure, in: &failures)
+            }
+        }
+    }
+
+    /// Returns false if the list cannot retain more identifiers.
+    private func eraseEntities(
+        of erasure: Erasure, in list: ErasureReply, held: [CustomerID: [CustomerIdentifier]]
+    ) async throws -> Bool {
+        try await unlinkKeptConversations(of: erasure, in: list)
+        guard try await !isHeld(erasure.customers) else { return true }
+        var open: Set<ConversationID> = []
+        for customer in erasure.customers {
+            guard let own = try await erase(customer, in: erasure.number, of: list) else { return false }
+            // Delete the keys last: new keys are created only for a customer that exists.
+            if own.isEmpty { try await KeyStore(system).erase(.customer(customer)) }
+            open.formUnion(own)
+        }
+        try await awaitMessages(to: erasure.customers.flatMap { held[$0] ?? [] })
+        let stage: Erasure.Stage = open.isEmpty ? .purging : .erasing
+        try await system.erasures.recordProgress(erasure.number, stage, openConversations: UInt64(open.count))
+        return true
+    }
+
+    private func note(_ error: any Error, of erasure: Erasure, in failures: inout [Failure]) {
+        let failure = Failure(erasure: erasure.number, reason: "\(error)")
+        if !failures.contains(failure) { delayed(failure) }
+        failures = failures.filter { $0.erasure != erasure.number } + [failure]
+    }
+
+    private func unlinkKeptConversations(of erasure: Erasure, in list: ErasureReply) async throws {
+        for customer in erasure.customers.filter(list.keepingConversations.contains) where try await !isHeld([customer])
+        {
+            for id in try await linkedConversations(of: customer) {
+                try await system.reading(id.entity) {
+                    try await system.conversation(id).unlink(from: customer, dropping: [])
+                }
+            }
+        }
+    }
+
+    /// Returns the identifiers on disk that have yet to drop a customer. Until then, their stubs have the addresses.
+    private func identifiersWithHeldMessages() async throws -> [CustomerID: [CustomerIdentifier]] {
+        var found: [CustomerID: [CustomerIdentifier]] = [:]
+        for peer in node.map.nodes where node.format >= .v25 {
+            for (target, command) in try await node.held(IdentifierCommand.self, on: peer) {
+                guard case .letGo(let customer) = command, let identifier = CustomerIdentifier(target.key) else {
+                    continue
+                }
+                found[customer, default: []].append(identifier)
+            }
+        }
+        return found
+    }
+
+    /// Reads each identifier. The read waits behind held messages, and fails if the identifier is unreadable.
+    private func awaitMessages(to identifiers: [CustomerIdentifier]) async throws {
+        for one in identifiers { try await system.reading(one.entity) { try await system.identifier(one).holders() } }
+    }
+
+    private func view(of id: CustomerID) async throws -> CustomerView? {
+        try await system.reading(id.entity) { try await system.customer(id).view() }
+    }
+
     /// The API refuses to erase a held customer, but a hold and an erasure can be requested at the same time.
     private func isHeld(_ customers: [CustomerID]) async throws -> Bool {
-        for id in customers where try await system.customer(id).view()?.profile.legalHold != nil { return true }
+        for id in customers where try await view(of: id)?.profile.legalHold != nil { return true }
         return false
     }
 
     private func isKnown(_ customers: [CustomerID]) async throws -> Bool {
         for customer in customers {
-            if try await system.customer(customer).view() != nil { return true }
+            if try await view(of: customer) != nil { return true }
             if try await !KeyStore(system).keys(of: customer).lasting.isEmpty { return true }
         }
         return false
@@ -136,12 +234,13 @@ public struct ErasureDriver: Sendable {
         of view: CustomerView, with others: [CustomerID]
     ) async throws -> Set<ConversationID> {
         let id = view.id
+        try await awaitMessages(to: view.identifiers)
         var open: Set<ConversationID> = []
         let (named, begun) = try await conversations(of: view)
         // A conversation that started in this journey can be anonymous, if it was restored from a backup taken before
         // it was linked.
         let anonymous = begun.union(try await system.conversations(mentioning: view.identifiers, heldBy: others))
-        for conversation in named.union(anonymous) {
+        for conversation in named.union(anonymous).sorted() {
             let isDone = try await erase(conversation, of: anonymous.contains(conversation) ? [id, nil] : [id])
             if !isDone { open.insert(conversation) }
         }
@@ -159,10 +258,16 @@ public struct ErasureDriver: Sendable {
     /// - Returns: false while the conversation is open.
     private func erase(_ id: ConversationID, of owners: [CustomerID?]) async throws -> Bool {
         let store = KeyStore(system)
-        if let state = try await system.copy(of: id)?.state, !state.isErased {
+        let copy = try await system.reading(id.entity) { try await system.copy(of: id) }
+        if let state = copy?.state, !state.isErased {
             let owner = state.work?.identification.customer
             guard owners.contains(owner) else { return true }
             guard state.canErase else { return false }
+            // Once it is erased, nothing connects its messages to these entities with this erasure.
+            try await awaitMessages(to: state.carried.sorted())
+            if let thread = state.work?.thread {
+                try await system.reading(thread.entity) { try await system.thread(thread).current() }
+            }
             // Delete the key first. No identifier leads to an erased conversation, so a node that took over after the
             // next step could not find the key.
             try await store.erase(.conversation(id))

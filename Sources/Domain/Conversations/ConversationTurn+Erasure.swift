@@ -50,8 +50,11 @@ extension ConversationState {
     public var canErase: Bool { ended != nil && participants.isEmpty }
 
     /// The addresses and numbers that an anonymous conversation carries. Empty once it is linked to a customer.
-    public var mentioned: Set<CustomerIdentifier> {
-        guard let work, work.identification.customer == nil else { return [] }
+    public var mentioned: Set<CustomerIdentifier> { work?.identification.customer == nil ? carried : [] }
+
+    /// The addresses and numbers that it carries, whether or not it is linked.
+    public var carried: Set<CustomerIdentifier> {
+        guard let work else { return [] }
         let given = work.customer.map { attribute in
             CustomerIdentifier.Kind(rawValue: attribute.name).flatMap { CustomerIdentifier($0, attribute.value) }
         }

@@ -118,7 +118,7 @@ public struct AssembledNode: Sendable {
     /// Carries out erasures and retention until it is cancelled.
     private func deleteData(_ system: TandemSystem, _ cache: ConfigurationCache) async {
         let eraser = ErasureDriver(system: system) { [logger] error in
-            logger.notice("customers who are to be forgotten have to wait, and are tried again: \(error)")
+            logger.warning("an erasure is delayed, and is retried: \(error)")
         }
         async let erasing: Void = eraser.run()
         let retention = RetentionDriver(system: system, cache: cache) { [logger] error in

@@ -102,7 +102,9 @@ extension EvictionTests {
         #expect(cluster.call(.view, other).reply == .view([200], [1], decisions: 1))
     }
 
-    @Test func `a held message delays lists while it loads, and erasures until it is delivered`() throws {
+    @Test func `a held message delays lists and erasures while it loads, and is reported if it cannot be delivered`()
+        throws
+    {
         let file = try evictIdle()
         let content = try Data(contentsOf: file)
         try FileManager.default.removeItem(at: file)
@@ -115,12 +117,13 @@ extension EvictionTests {
             try await node.awaitDelivery(hops: 1) { throw CancellationError() }
             return true
         }
-        #expect(list.isOpen)
+        #expect(list.isOpen && erasure.isOpen)
         snapshotStorage.resumeReads()
         pass(seconds: 1)
-        #expect(!list.isOpen && erasure.isOpen)
+        let held = try start { [other] in try await $0.held(CounterCommand.self, on: $0.id).map(\.target) == [other] }
+        #expect(!list.isOpen && !erasure.isOpen && !held.isOpen)
         try content.write(to: file)
         pass(seconds: 1)
-        #expect(!erasure.isOpen && numbers(of: other) == [200, 1])
+        #expect(numbers(of: other) == [200, 1])
     }
 }

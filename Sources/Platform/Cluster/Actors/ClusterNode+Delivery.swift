@@ -49,13 +49,12 @@ extension ClusterNode {
         }
     }
 
-    /// Like ``confirm(_:_:)``, but also waits until the received messages have taken effect. It leaves out those for
-    /// unreadable entities, so that one damaged file does not fail every list.
+    /// Like ``confirm(_:_:)``, but also waits until the received messages have taken effect.
     func confirmDelivered(_ id: ShardID, _ complete: @escaping @Sendable (StreamProgress?) -> Void) {
         guard let shard = shard(id) else { return complete(nil) }
         confirm(id) { progress in
             guard let progress else { return complete(nil) }
-            shard.enter { $0.awaitHeldMessages(skipsUnreadable: true) { complete($0 ? progress : nil) } }
+            shard.enter { $0.awaitHeldMessages { complete($0 ? progress : nil) } }
         }
     }
 

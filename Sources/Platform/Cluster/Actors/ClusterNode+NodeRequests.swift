@@ -37,7 +37,7 @@ extension ClusterNode {
     }
 
     /// Asks a node whether its shards have delivered all messages that were in flight at the first request with this
-    /// number. Messages can contain data that entities have since erased.
+    /// number. Messages can contain data that entities have since erased. Those held for unreadable entities are left out.
     /// - Throws: ``CallError`` if there is no connection, or no reply in time.
     public func hasSettled(_ number: UInt64, on peer: NodeID) async throws -> Bool {
         var reader = ByteReader(try await ask(.settled(number), of: peer))
@@ -80,7 +80,10 @@ extension ClusterNode {
             }
         case .figures: figures { respond($0.encoded) }
         case .purge(let order): world.log.purge(order) { respond(Self.flag($0)) }
-        case .settled(let number): settling.look(at: shardsInOrder, number) { respond(Self.flag($0)) }
+        case .settled(let number):
+            let shards = shardsInOrder.filter { leader(of: $0.id) ?? id == id }
+            settling.look(at: shards, number) { respond(Self.flag($0)) }
+        case .heldMessages(let method): encodeHeldMessages(of: method, in: shardsInOrder[...], respond)
         case .archived(let page): read(page, respond)
         case .archivedByLeader(let page): readAsLeader(page, respond)
         case .softReceipt(let numbers, let sender): respond(softReceipt(for: numbers, from: sender).encoded)

@@ -11,6 +11,7 @@ final class Settling: Sendable {
 
     private let state = Mutex(State())
 
+    /// - Parameter shards: the replicas whose shard has no other leader. Only a leader knows what is unreadable.
     /// - Parameter complete: receives whether all messages have arrived that were in flight at the first check with
     ///   this number. It is called once, on any loop.
     func look(at shards: [Shard], _ number: UInt64, _ complete: @escaping @Sendable (Bool) -> Void) {
@@ -31,7 +32,7 @@ final class Settling: Sendable {
                 // Visit the other shards anyway, so that they record their stream ends now.
                 return look(at: shards.dropFirst()) { _ in complete(false) }
             }
-            shard.awaitHeldMessages(skipsUnreadable: false) { [self] areDelivered in
+            shard.awaitHeldMessages { [self] areDelivered in
                 if areDelivered { look(at: shards.dropFirst(), complete) } else { complete(false) }
             }
         }

@@ -31,6 +31,8 @@ enum NodeRequest: WireValue, Equatable {
     case feed(FeedQuery)
     /// The sealed state of an evicted entity, or no bytes if the node cannot read it. Format 24, or 25 if it is idle.
     case historyEntry(ShardID, UInt32, isIdle: Bool)
+    /// The messages of one method that the node's replicas hold: a list of ``StreamMessage``. Format 25.
+    case heldMessages(method: UInt16)
     /// Whether the soft messages with these numbers have arrived: a ``SoftReceipt``. Format 25.
     case softReceipt(Range<UInt64>, sender: NodeID)
 
@@ -77,6 +79,10 @@ enum NodeRequest: WireValue, Equatable {
             writer.write(UInt8(isIdle ? 33 : 32))
             writer.write(shard.number)
             writer.write(entry)
+        case .heldMessages(let method):
+            writer.require(.v25)
+            writer.write(UInt8(34))
+            writer.write(method)
         case .softReceipt(let numbers, let sender):
             writer.require(.v25)
             writer.write(UInt8(40))
@@ -105,6 +111,7 @@ enum NodeRequest: WireValue, Equatable {
         case 31: self = .feed(try reader.read())
         case let tag where tag == 32 || tag == 33:
             self = .historyEntry(ShardID(try reader.read(UInt32.self)), try reader.read(UInt32.self), isIdle: tag == 33)
+        case 34: self = .heldMessages(method: try reader.read(UInt16.self))
         case 40:
             let (first, end) = (try reader.read(UInt64.self), try reader.read(UInt64.self))
             self = .softReceipt(first..<max(first, end), sender: NodeID(try reader.readString()))

@@ -7,6 +7,7 @@ struct HeldMessages {
 
     private(set) var byTarget: [EntityID: [StreamMessage]] = [:]
     private(set) var count = 0
+    var messages: [StreamMessage] { byTarget.sorted { $0.key < $1.key }.flatMap(\.value) }
 
     mutating func apply(_ change: HistoryChange, stubs: StubTable) {
         switch change {
@@ -33,7 +34,7 @@ struct HeldMessages {
 }
 
 extension HeldMessages: WireValue {
-    func encode(into writer: inout ByteWriter) { writer.write(byTarget.sorted { $0.key < $1.key }.flatMap(\.value)) }
+    func encode(into writer: inout ByteWriter) { writer.write(messages) }
 
     init(from reader: inout ByteReader) throws(WireError) {
         for message in try reader.readList(StreamMessage.self) { hold(message) }

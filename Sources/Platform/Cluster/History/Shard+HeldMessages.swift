@@ -6,18 +6,16 @@ extension Shard {
     private static let pollLimit = 600
 
     /// Completes with true once the messages that this replica holds now are delivered, or with false after 3 s.
-    func awaitHeldMessages(skipsUnreadable: Bool, _ complete: @escaping @Sendable (Bool) -> Void) {
-        poll(history.held.byTarget.keys.sorted()[...], times: Self.pollLimit, skipsUnreadable, complete)
+    /// A leader leaves out those for unreadable entities, so that one damaged file does not stop every list and erasure.
+    func awaitHeldMessages(_ complete: @escaping @Sendable (Bool) -> Void) {
+        poll(history.held.byTarget.keys.sorted()[...], times: Self.pollLimit, complete)
     }
 
-    private func poll(
-        _ targets: ArraySlice<EntityID>, times: Int, _ skipsUnreadable: Bool,
-        _ complete: @escaping @Sendable (Bool) -> Void
-    ) {
-        let left = targets.drop { history.held.byTarget[$0] == nil || skipsUnreadable && unreadable.contains($0) }
+    private func poll(_ targets: ArraySlice<EntityID>, times: Int, _ complete: @escaping @Sendable (Bool) -> Void) {
+        let left = targets.drop { history.held.byTarget[$0] == nil || unreadable.contains($0) }
         guard !left.isEmpty, times > 0 else { return complete(left.isEmpty) }
         executor.loop.schedule(after: Self.pollInterval) {
-            self.enter { $0.poll(left, times: times - 1, skipsUnreadable, complete) }
+            self.enter { $0.poll(left, times: times - 1, complete) }
         }
     }
 }
