@@ -1,7 +1,6 @@
 /// One archive file for reading, with its directory in memory.
 struct ArchiveFile {
     let name: ArchiveName
-    let group: UInt32
     let footer: ArchiveFooter
     let directory: ArchiveDirectory
     let path: String
@@ -35,7 +34,6 @@ struct ArchiveFile {
             ? stored : LZ4Block.decompress(stored, in: stored.indices, rawLength: Int(footer.rawLength))
         guard let directory = raw.flatMap(ArchiveDirectory.init) else { throw damaged }
         self.name = name
-        self.group = group
         self.path = path
         self.footer = footer
         self.directory = directory
