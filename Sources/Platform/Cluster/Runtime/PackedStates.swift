@@ -1,5 +1,4 @@
 internal import NodeLog
-package import Primitives
 
 /// Small encoded states in key order, without an allocation or a dictionary slot for each.
 package struct PackedStates {
