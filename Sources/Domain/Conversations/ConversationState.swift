@@ -231,6 +231,7 @@ public struct ConversationState: Entity, Equatable {
         case .unlinked(let names): work?.unlink(dropping: names)
         case .protectionSet(let isProtected): work?.isProtected = isProtected
         case .erased: erase()
+        case .erasureDated: work?.erasedAt = time
         case .wrapUpRequested(let segment):
             for index in segments.indices where segments[index].id == segment { segments[index].owesCode = true }
         case .wrapUpSet(let segment, let code, let notes, let byDefault):

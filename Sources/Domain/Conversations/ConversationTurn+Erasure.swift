@@ -16,6 +16,7 @@ extension ConversationTurn {
         guard state.canErase else { return take(.view) }
         if let thread = work.thread { outgoing.append(.logged(ThreadCommand.letGo(state.id), to: thread.key)) }
         log(.erased)
+        if context.format >= .v25 { log(.erasureDated) }
         if context.format >= .v24 {
             let owner = context.format >= .v25 ? customer : nil
             notice("conversation.erased", owner.map { [.init("erasedCustomer", .text($0.key))] } ?? [])

@@ -147,6 +147,19 @@ import Testing
         #expect(work?.identification == .forgotten && work?.queue == sales && bench.state.endReason == .abandoned)
     }
 
+    @Test(arguments: [FormatVersion.v24, .v25])
+    func `a conversation keeps the time of its first erasure from format 25`(format: FormatVersion) {
+        var bench = Bench<ConversationState>("c-7")
+        bench.format = format
+        bench.give(.create(Samples.treated))
+        bench.give(.abandon)
+        bench.give(.withdrawn(Ticket(bench.state.id, 1), wasConnected: false, triedDirect: false, attempts: []))
+        bench.give(.erase(Samples.zoe))
+        let expected: Instant? = format == .v25 ? bench.now : nil
+        bench.give(.erase(nil))
+        #expect(bench.state.isErased && bench.state.work?.erasedAt == expected)
+    }
+
     @Test func `a conversation is not forgotten while a queue has the ticket of whom its owner consulted`() {
         var bench = Bench.conversation()
         bench.give(.identify(Samples.zoe))
@@ -158,7 +171,7 @@ import Testing
         let said = bench.give(
             .withdrawn(Ticket(bench.state.id, 2), wasConnected: false, triedDirect: false, attempts: []))
         #expect(said.toCustomers.count == 1, "the journey hears of the end of that wait")
-        #expect(bench.give(.erase(Samples.zoe)).events == [.erased])
+        #expect(bench.give(.erase(Samples.zoe)).events == [.erased, .erasureDated])
     }
 
     @Test func `erasures are worked off one by one, and those that wait say for how many`() {

@@ -116,6 +116,8 @@ extension GoldenBytes {
           2b0105656d61696c
         conversation event protectionSet
           2c01
+        conversation event erasureDated
+          2d
         conversation command checked
           2d000003616e6e
         conversation command checked (2)

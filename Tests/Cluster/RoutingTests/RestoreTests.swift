@@ -55,7 +55,7 @@ import Testing
             old.give(.end(by: ann))
             old.withdrawn(wasConnected: true)
         }.after
-        #expect(after.state.endReason == .completed && after.give(.erase(nil)).events == [.erased])
+        #expect(after.state.endReason == .completed && after.give(.erase(nil)).events == [.erased, .erasureDated])
     }
 
     @Test func `a contact that was under way is over, and takes no time that nobody knows of`() throws {

@@ -25,7 +25,7 @@ extension Samples {
     static let checkedCommands: [ConversationCommand] = [
         .checked(.end, .owner(ann)), .checked(.abandon, .divisions(["n"])),
     ]
-    static let protectionEvents: [ConversationEvent] = [.protectionSet(true)]
+    static let privacyEvents: [ConversationEvent] = [.protectionSet(true), .erasureDated]
     static let linkEvents: [ConversationEvent] = [.verificationSet(.confirmed), .unlinked(dropping: ["email"])]
 
     static let orders = EventType(purpose: "Help with orders", keepDays: 90)

@@ -297,7 +297,7 @@ enum Samples {
         .putAside([Archived(at: time, [4])]),
     ]
     static let conversationEvents: [ConversationEvent] =
-        releasedConversationEvents + channelEvents + [.shelved(sales), .subjectSet("s")] + linkEvents + protectionEvents
+        releasedConversationEvents + channelEvents + [.shelved(sales), .subjectSet("s")] + linkEvents + privacyEvents
     private static let releasedConversationEvents: [ConversationEvent] = [
         .reopened(inThread), .followed(inThread), .restored([4]), .added(ConversationID("c2")),
         .reasonGiven(Attribute("r-1", "stuck")), .transferredOut("+4930123456"),

@@ -37,6 +37,8 @@ public struct Conversation: Decodable, Sendable {
     public let endReason: String?
     public let createdAt: Date
     public let endedAt: Date?
+    /// Nil also if it was erased below version floor 3.
+    public let erasedAt: Date?
     /// The connected agent.
     public let owner: String?
     /// The position in the queue, from 1, while the conversation waits.

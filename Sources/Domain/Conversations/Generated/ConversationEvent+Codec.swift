@@ -155,6 +155,9 @@ extension ConversationEvent {
             writer.require(.v25)
             writer.write(44 as UInt8)
             writer.write(value0)
+        case .erasureDated:
+            writer.require(.v25)
+            writer.write(45 as UInt8)
         }
     }
 
@@ -214,6 +217,7 @@ extension ConversationEvent {
         case 42: self = .verificationSet(try reader.read())
         case 43: self = .unlinked(dropping: try reader.readList(limit: NewConversation.attributeLimit))
         case 44: self = .protectionSet(try reader.readFlag())
+        case 45: self = .erasureDated
         case let tag: throw .unknownTag("conversation event", Int(tag))
         }
     }

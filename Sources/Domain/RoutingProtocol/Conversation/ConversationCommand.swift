@@ -145,6 +145,8 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
     public package(set) var isProtected = false  // wire: since=25
     /// The rest of them.
     public var moreExcluded: [AgentID] = []  // wire: since=25 limit=Self.allExcludedLimit
+    /// Nil also if the conversation was erased before format 25.
+    public package(set) var erasedAt: Instant?  // wire: since=25
 
     /// The agents who are never offered the conversation.
     public var allExcluded: [AgentID] { excluded + moreExcluded }

@@ -258,6 +258,7 @@ extension NewConversation {
         if self.verification != nil { added.insert(3) }
         if self.isProtected != false { added.insert(4) }
         if !self.moreExcluded.isEmpty { added.insert(5) }
+        if self.erasedAt != nil { added.insert(6) }
         added.write(.beforeField, into: &writer)
         writer.write(self.division)
         self.media.encode(into: &writer)
@@ -298,6 +299,10 @@ extension NewConversation {
             writer.require(.v25)
             writer.write(self.moreExcluded)
         }
+        if added.contains(6) {
+            writer.require(.v25)
+            writer.write(self.erasedAt)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -324,6 +329,7 @@ extension NewConversation {
         self.verification = added.take(3) ? try reader.readOptional() : nil
         self.isProtected = added.take(4) ? try reader.readFlag() : false
         self.moreExcluded = added.take(5) ? try reader.readList(limit: Self.allExcludedLimit) : []
+        self.erasedAt = added.take(6) ? try reader.readOptional() : nil
         try added.finish("added field of new conversation")
     }
 }

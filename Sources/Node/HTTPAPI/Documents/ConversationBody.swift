@@ -58,6 +58,7 @@ struct ConversationBody: JSONObjectSource {
         members.add("division", .text(work.division))
         members.add("createdAt", .time(view.created))
         members.add("endedAt", .time(view.ended))
+        members.add("erasedAt", .time(work.erasedAt))
         members.add("owner", view.owner.map { .text($0.key) })
         members.add("label", work.label.map { .text($0) })
         members.add("externalId", work.externalID.map { .text($0) })

@@ -208,6 +208,7 @@ extension Schema {
             .optional(
                 "identification", .choice(Identification.names),
                 "Whether the customer is identified; degraded if the lookup did not finish in time."),
+            .optional("erasedAt", .time, "Present if it was erased at version floor 3 or later."),
             .optional("customerId", anyText),
             .optional("customerUnverified", .flag, "True if the person has only claimed to be this customer."),
             .optional(
