@@ -5,6 +5,8 @@ import Synchronization
 final class FeedPositions: Sendable {
     struct Entry {
         let position: String?
+        /// The OID of the position's table, or 0 without a position. A restore replaces the table.
+        let table: Int
         let deferred: Int
         /// Whether any instance holds the consumer's lock.
         let isLocked: Bool
@@ -33,14 +35,16 @@ final class FeedPositions: Sendable {
         }
     }
 
-    /// Returns false, and does nothing, unless the position is still `old`: the lock may have passed to another
-    /// instance, or the database may have gone back in time.
+    /// Returns false, and does nothing, unless the position in `table` is still `old`: the lock may have passed to
+    /// another instance, or the database may have gone back in time.
     static func move(
-        _ consumer: String, from old: String?, to new: String, in database: some SQLExecutor
+        _ consumer: String, from old: String?, to new: String, table: Int, in database: some SQLExecutor
     ) async throws -> Bool {
         let first: SQL = "INSERT INTO feed_positions VALUES (\(consumer), \(new)) ON CONFLICT DO NOTHING"
-        let later: SQL =
-            "UPDATE feed_positions SET position = \(new) WHERE consumer = \(consumer) AND position = \(old)"
+        let later: SQL = """
+            UPDATE feed_positions SET position = \(new)
+            WHERE consumer = \(consumer) AND position = \(old) AND tableoid::bigint = \(table)
+            """
         return try await !database.query("\(sql: old == nil ? first : later) RETURNING consumer").isEmpty
     }
 
@@ -49,6 +53,7 @@ final class FeedPositions: Sendable {
         let rows = try await database.query(
             """
             SELECT name, position, (SELECT count(*) FROM feed_deferred WHERE consumer = name) AS deferred,
+                coalesce(feed_positions.tableoid::bigint, 0) AS table_id,
                 hashtextextended(\(Self.lockPrefix)::text || name, 0) IN (
                     SELECT (classid::bigint << 32) | objid::bigint FROM pg_locks
                     WHERE locktype = 'advisory' AND objsubid = 1 AND granted
@@ -58,8 +63,8 @@ final class FeedPositions: Sendable {
         var read: [String: Entry] = [:]
         for row in rows {
             read[try row.get("name")] = try Entry(
-                position: row.optional("position"), deferred: row.get("deferred"), isLocked: row.get("is_locked"),
-                readAt: start)
+                position: row.optional("position"), table: row.get("table_id"), deferred: row.get("deferred"),
+                isLocked: row.get("is_locked"), readAt: start)
         }
         entries.withLock { $0 = read }
     }

@@ -35,7 +35,8 @@ final class FeedRunner: Sendable {
     /// The consumers' own pool, so that requests never wait for them.
     private let database: Database
     private let isPrepared = Atomic(false)
-    private let wasRestored = Atomic(false)
+    /// The table from which `progress` was read.
+    private let table = Mutex(0)
     /// Nil while no position is stored.
     private let progress = Mutex<FeedProgress?>(nil)
     /// A position that was read before this time is outdated.
@@ -75,10 +76,6 @@ final class FeedRunner: Sendable {
     private var hasDeferred: Bool { statistics.withLock { $0.deferred > 0 } }
 
     @Sendable func run() async {
-        let restores = services.hub.subscribe(to: Restores.signal.topic) { _ in
-            self.wasRestored.store(true, ordering: .relaxed)
-        }
-        defer { withExtendedLifetime(restores) {} }
         var pause = RetryPause(first: Self.claimInterval, longest: Self.longestPause)
         repeat {
             do {
@@ -137,15 +134,14 @@ final class FeedRunner: Sendable {
     /// Continues from the stored position if that is not the one that this runner knows.
     @discardableResult
     private func refresh(maximumAge: Duration) async throws -> FeedPositions.Entry {
-        // Skipped events can concern the restored rows, even if the stored position is the same.
-        if wasRestored.exchange(false, ordering: .relaxed) {
-            progress.withLock { $0 = $0.map { FeedProgress(stored: FeedCursor($0.stored)) } }
-            doubt()
-        }
         let oldest = max(lastDoubt.withLock { $0 }, ContinuousClock.now - maximumAge)
         let entry = try await positions.entry(of: consumer.name, readAfter: oldest)
         statistics.withLock { $0.deferred = entry.deferred }
-        if entry.readAt >= lastMove.withLock({ $0 }), entry.position != progress.withLock({ $0?.stored }) {
+        // Skipped events can concern the restored rows, even if the stored position is the same.
+        let wasRestored = entry.table != table.withLock { $0 }
+        let hasMoved = entry.position != progress.withLock { $0?.stored }
+        if entry.readAt >= lastMove.withLock({ $0 }), wasRestored || hasMoved {
+            table.withLock { $0 = entry.table }
             progress.withLock { $0 = entry.position.map { FeedProgress(stored: FeedCursor($0)) } }
         }
         return entry
@@ -241,9 +237,7 @@ final class FeedRunner: Sendable {
         _ events: [TandemEvent], from old: String, to new: FeedCursor, deferring deferred: DeferredEvents?
     ) async throws -> Bool {
         let hasMoved = try await database.transaction { transaction in
-            guard try await FeedPositions.move(consumer.name, from: old, to: new.text, in: transaction) else {
-                return false
-            }
+            guard try await move(from: old, to: new, in: transaction) else { return false }
             if let deferred {
                 try await deferred.applyOrDefer(events, in: transaction)
             } else {
@@ -257,8 +251,12 @@ final class FeedRunner: Sendable {
     }
 
     private func store(_ cursor: FeedCursor, replacing old: String?) async throws {
-        let hasMoved = try await FeedPositions.move(consumer.name, from: old, to: cursor.text, in: database)
+        let hasMoved = try await move(from: old, to: cursor, in: database)
         if hasMoved { didStore(cursor) } else { doubt() }
+    }
+
+    private func move(from old: String?, to new: FeedCursor, in database: some SQLExecutor) async throws -> Bool {
+        try await FeedPositions.move(consumer.name, from: old, to: new.text, table: table.withLock { $0 }, in: database)
     }
 
     private func didStore(_ cursor: FeedCursor) {
