@@ -87,7 +87,7 @@ struct ChatAccess: Sendable {
             known.append(newer)
         }
         let hasExpired = known.last?.endedAt.map { $0 + VisitorSessions.viewWindow <= services.now } ?? false
-        guard !hasExpired, !known.contains(where: \.isErased) else { throw Visitors.sessionExpired }
+        guard !hasExpired, known.last?.isErased != true else { throw Visitors.sessionExpired }
         try admitInOutage(token, to: token.deployment ?? known.last?.attributes["deployment"], call)
         return ChatVisitor(token: token, conversations: ids, stored: nil)
     }

@@ -155,6 +155,10 @@ struct VisitorThread: Sendable {
     private func open(_ visitor: Visitor, with message: NewWidgetMessage, _ flows: FlowChannel) async throws -> String {
         let session = visitor.session
         let deployment = visitor.deployment
+        // The applications' erasure can lag, and the session's details would bring the erased customer back.
+        if let last = session.conversations.last, try await cluster.conversationIfPresent(last)?.isErased == true {
+            throw Visitors.sessionExpired
+        }
         try await requireOpen(deployment, for: session.mode)
         let referral = try await visitor.referral(services)
         let program = try await flows.usableProgram(

@@ -10,15 +10,28 @@ struct WebChatData: PersonalData {
         "SELECT DISTINCT conversation FROM web_conversations WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit)"
     }
 
-    /// One erased conversation ends the whole session, because the visitor's details belong to all of its
-    /// conversations.
+    /// A session ends with its newest conversation. With an earlier one it loses the visitor's details and unsent
+    /// uploads, which belong to all of them.
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
         let sessions = try await sessions(of: conversations, in: transaction)
+        guard !sessions.isEmpty else { return }
         try await Attachments(services).deleteUnused(owners: sessions.map(VisitorSession.fileOwner), in: transaction)
-        for session in sessions { try await VisitorSessions(services).delete(session, in: transaction) }
+        let ended: [String] = try await transaction.query(
+            """
+            SELECT session FROM web_conversations WHERE session = ANY(\(sessions)) GROUP BY session
+            HAVING (array_agg(conversation ORDER BY id DESC))[1] = ANY(\(conversations)) ORDER BY 1
+            """
+        ).map { try $0.get("session") }
+        for session in ended { try await VisitorSessions(services).delete(session, in: transaction) }
         for kind in [VisitorSessions.expiryKind, ChatTimeoutJob.name] {
-            try await services.jobs.delete(kind, keys: sessions, in: transaction)
+            try await services.jobs.delete(kind, keys: ended, in: transaction)
         }
+        try await transaction.query(
+            """
+            WITH links AS (DELETE FROM web_conversations WHERE conversation = ANY(\(conversations)))
+            UPDATE web_sessions SET visitor = json_strip_nulls(json_build_object('topic', visitor -> 'topic'))
+            WHERE id = ANY(\(sessions))
+            """)
     }
 
     /// Keeps the session, which may still be in use and expires by itself.
