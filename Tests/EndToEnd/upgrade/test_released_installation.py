@@ -12,6 +12,7 @@ from support.backups import run_backup
 from support.centre import Centre
 from support.channels import ChannelAgent
 from support.customers import new_number
+from support.erasure import wait_for_erasure
 from support.feed import refusing, sql, stalled, wait_for_consumers
 from support.late_input import LateMessage
 from support.outbound import Outbound
@@ -103,15 +104,11 @@ def numbers_on(stack, contact_list):
     return [each["values"]["phone"] for each in stack.admin.get(f"/contact-lists/{contact_list}/contacts")["items"]]
 
 
-def wait_for(api, erasure, state):
-    until_equal(lambda: api.get(f"/cluster/operations/{erasure['id']}")["state"], state)
-
-
 def test_the_releases_backup_does_not_bring_back_a_contact_that_was_erased_after_the_upgrade(tmp_path):
     with ReleaseStack(RELEASE) as stack:
         erased, *others = numbers_on(stack, "shop-customers")
         customer = stack.admin.post("/customers", {"phones": [erased]})["id"]
-        wait_for(stack.admin, stack.admin.delete(f"/customers/{customer}"), "awaitingBackup")
+        wait_for_erasure(stack.admin, stack.admin.delete(f"/customers/{customer}"), "awaitingBackup")
         with stack.clock():
             run_backup(stack, tmp_path, "keys", "keys")
 
@@ -127,12 +124,12 @@ def test_the_releases_backup_does_not_bring_back_a_contact_that_was_erased_after
 def centre_at_floor_2():
     with ReleaseStack(RELEASE) as stack, stack.at_released_floor(), Centre(stack, STATE["flow"]["origin"]) as centre:
         assert stack.admin.get("/cluster/version-floor")["floor"] == 2
+        wait_for_consumers(stack.admin)
         yield centre
 
 
 def test_at_floor_2_a_message_that_is_routed_during_an_erasure_is_erased_once_the_floor_rises():
     with centre_at_floor_2() as centre, OpenMessaging(centre) as account:
-        wait_for_consumers(centre.stack.admin)
         account.now = lambda: time.time() + centre.stack.clock_offset
         late = LateMessage(account)
 
@@ -156,7 +153,7 @@ def test_at_floor_2_an_erasure_is_not_done_while_the_index_has_missed_an_address
         node = Api(stack.node_urls["n1"], stack.token("admin"))
         with stalled(stack, "customerSearch"):
             node.call("PATCH", f"/customers/{ann}", {"phones": [forwarded]})
-            wait_for(node, stack.admin.delete(f"/customers/{ann}"), "awaitingBackup")
+            wait_for_erasure(node, stack.admin.delete(f"/customers/{ann}"), "awaitingBackup")
             assert numbers_on(stack, contacts) == [direct, kept]
 
             node.call("PATCH", f"/customers/{ben}", {"phones": [direct]})
@@ -169,7 +166,7 @@ def test_at_floor_2_an_erasure_is_not_done_while_the_index_has_missed_an_address
         refused(stack.admin.request("POST", path, {"addresses": ["030 123"]}), 422)
         stack.admin.post(path, {"addresses": [direct]})
 
-        wait_for(node, erasure, "awaitingBackup")
+        wait_for_erasure(node, erasure, "awaitingBackup")
         assert (numbers_on(stack, contacts), numbers_on(stack, later)) == ([kept], [direct])
         assert ben not in str(stack.admin.get("/alerts")["items"])
         refused(stack.admin.request("POST", path, {"addresses": []}), 404)
@@ -180,21 +177,20 @@ def test_at_floor_2_a_lagging_index_erases_only_what_came_before_the_erasure():
         stack, number = centre.stack, new_number()
         earlier, zoe = Outbound(centre).contact_list([number]), centre.customer("Zoe", phones=[number])
         until(lambda: stack.admin.get("/customer-search")["isIndexComplete"], "the index to have her")
-        node, deferred = (
-            Api(stack.node_urls["n1"], stack.token("admin")),
-            "feed_deferred WHERE record LIKE 'customer/%'",
-        )
+        node = Api(stack.node_urls["n1"], stack.token("admin"))
+        # The search has read ahead of the consumer, which may still have to defer her creation too.
+        deferred = f"feed_deferred WHERE record = 'customer/{zoe}' AND type LIKE '%.updated.v1'"
         # Deferred events are retried one by one, so the first finds her gone without the time of the erasure.
         with stalled(stack, "erasure"):
             with refusing(stack, "UPDATE OR DELETE ON customer_index", "true"):
                 node.call("PATCH", f"/customers/{zoe}", {"name": "Zoë"})
                 until_equal(lambda: count(stack, deferred), 1)
-                wait_for(node, erasure := node.delete(f"/customers/{zoe}"), "awaitingApplications")
+                wait_for_erasure(node, erasure := node.delete(f"/customers/{zoe}"), "awaitingApplications")
                 later = Outbound(centre).contact_list([number], name="Later")
             sql(stack, "UPDATE feed_deferred SET retry_at = 'epoch'")
             until_equal(lambda: numbers_on(stack, earlier), [])
 
-        wait_for(node, erasure, "awaitingBackup")
+        wait_for_erasure(node, erasure, "awaitingBackup")
         assert numbers_on(stack, later) == [number]
 
 

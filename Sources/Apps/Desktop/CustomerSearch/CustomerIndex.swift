@@ -16,6 +16,8 @@ struct CustomerIndex: FeedConsumer {
     private static let rebuildCheckInterval = Duration.seconds(2)
     private static let rebuildSignal = Signal("due", on: "customer-index")
     private static let catchUpLimit = Duration.seconds(2)
+    /// Longer, because an officer must supply the addresses that this read misses.
+    private static let lastReadLimit = Duration.seconds(10)
 
     let name = "customerSearch"
     let eventTypes: EventSelection = ["customer", "conversation.identified"]
@@ -187,9 +189,9 @@ extension CustomerIndex: PersonalData {
     /// missed.
     func willErase(customer: String) async {
         guard (try? await ErasedIdentifiers(services).areRetained) == false else { return }
-        _ = try? await withTimeLimit(Self.catchUpLimit) {
+        _ = try? await withTimeLimit(Self.lastReadLimit) {
             try await services.database.transaction { transaction in
-                try await transaction.query("SET LOCAL lock_timeout = '1s'")
+                try await transaction.query("SET LOCAL lock_timeout = '8s'")
                 try await transaction.lock(Self.lock)
                 let time = services.now
                 try await store(cluster.customerRecords([customer]), readAt: time, in: transaction)
