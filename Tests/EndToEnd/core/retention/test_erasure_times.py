@@ -1,18 +1,22 @@
 """Erasures and protections keep their meaning when the applications lag, restart or are restored."""
 
 import subprocess
+import time
 import uuid
 
 import pytest
 
 from support.backups import back_up, restore, roll_back, run_backup
 from support.centre import Centre
+from support.erasure import end_conversation, lagging_erasure, wait_for_erasure
 from support.feed import refusing, sql, stalled
 from support.fixtures import own_stack
 from support.inbox import Inbox, filtered, raw_mail
+from support.listening import Listening
 from support.marker import traces
 from support.outbound import Outbound
 from support.providers.open_messaging import OpenMessaging
+from support.providers.open_social import OpenSocial
 from support.released import RELEASES
 from support.retention import count, run_job
 from support.stack import Stack
@@ -21,20 +25,15 @@ from support.waiting import until, until_equal
 stack = own_stack()
 
 
-def wait_for(stack, erasure, state):
-    until_equal(lambda: stack.admin.get(f"/cluster/operations/{erasure['id']}")["state"], state)
-
-
 def subjects(stack):
     return [each["subject"] for each in stack.admin.get("/filtered-mail")["items"]]
 
 
-def end_conversation(centre, queue):
-    """Returns the path of its customer."""
-    [conversation] = centre.conversations(queue, 1)
-    until(lambda: centre.transcript(conversation), "the message")
-    centre.admin.post(f"/conversations/{conversation}/abandon")
-    return f"/customers/{centre.conversation(conversation)['customerId']}"
+def retry_spooled(stack):
+    """Returns the number of spooled mails. An attempt that was still failing can postpone one again."""
+    sql(stack, "UPDATE mail_spool SET retry_at = 'epoch' WHERE retry_at > now()")
+    sql(stack, "UPDATE jobs SET run_at = 'epoch' WHERE kind = 'mail.spool'")
+    return count(stack, "mail_spool")
 
 
 def test_filtered_mail_and_contacts_from_after_an_erasure_stay(stack, centre):
@@ -47,16 +46,12 @@ def test_filtered_mail_and_contacts_from_after_an_erasure_stay(stack, centre):
     with stalled(stack, "erasure"):
         with refusing(stack, "INSERT ON files", "true"):
             inbox.deliver(raw_mail(From=zoe, Subject="Spooled", X_Spam="Yes"))
-            wait_for(stack, erasure := stack.admin.delete(customer), "awaitingApplications")
-        sql(
-            stack,
-            "UPDATE mail_spool SET retry_at = 'epoch'; UPDATE jobs SET run_at = 'epoch' WHERE kind = 'mail.spool'",
-        )
+            wait_for_erasure(stack.admin, erasure := stack.admin.delete(customer), "awaitingApplications")
         inbox.deliver(raw_mail(From=zoe, Subject="Later", X_Spam="Yes"))
-        until_equal(lambda: count(stack, "mail_spool"), 0)
+        until_equal(lambda: retry_spooled(stack), 0)
         later = Outbound(centre).contact_list([{"email": zoe}], name="Later")
 
-    wait_for(stack, erasure, "done")
+    wait_for_erasure(stack.admin, erasure)
     assert subjects(stack) == ["Later"]
     assert sql(stack, "SELECT list FROM contacts") == [later]
 
@@ -70,14 +65,47 @@ def test_only_an_opt_in_from_after_an_erasure_stays(stack, centre, before, after
         if before:
             account.consent(zoe, True)
 
-        with stalled(stack, "erasure"):
-            wait_for(stack, erasure := stack.admin.delete(customer), "awaitingApplications")
+        with lagging_erasure(stack, customer) as erasure:
             if after:
                 account.consent(zoe, True)
 
-        wait_for(stack, erasure, "done")
         consents = sql(stack, f"SELECT state, time > '{erasure['createdAt']}' FROM consents WHERE address = '{zoe}'")
         assert consents == (["optedIn|t"] if after else [])
+
+
+def test_only_a_post_from_after_an_erasure_stays(stack, centre):
+    listening = Listening(centre)
+    listening.topic("Brand", "brandX")
+    with OpenSocial(centre) as network:
+        zoe = network.new_customer()
+        network.connect(queue := centre.queue()).publish("brandX earlier", zoe, addressed=True)
+
+        with lagging_erasure(stack, end_conversation(centre, queue)):
+            # A post's time has whole seconds.
+            second = int(time.time())
+            until(lambda: int(time.time()) > second, "the next second")
+            network.publish("brandX later", zoe)
+            until_equal(listening.texts, ["brandX earlier", "brandX later"])
+
+        assert listening.texts() == ["brandX later"]
+
+
+def test_only_a_browser_that_first_came_after_an_erasure_stays(stack, centre, engagement):
+    def visit(page):
+        visitor = engagement.visitor()
+        visitor.view(page)
+        visitor.identify(centre.email("zoe"))
+
+    customer = centre.customer("Zoe", emails=[centre.email("zoe")])
+    until(lambda: stack.admin.get("/customers", email=centre.email("zoe"))["items"], "the address to be known")
+    visit("/earlier")
+    until_equal(lambda: count(stack, f"web_visitors WHERE customer = '{customer}' AND is_merged"), 1)
+
+    with lagging_erasure(stack, f"/customers/{customer}"):
+        visit("/later")
+        until_equal(lambda: len(engagement.visits()), 2)
+
+    assert [each["page"] for each in engagement.visits()] == ["/later"]
 
 
 def test_a_backup_during_an_erasure_restores_only_the_later_mail(site, tmp_path):
@@ -87,7 +115,7 @@ def test_a_backup_during_an_erasure_restores_only_the_later_mail(site, tmp_path)
         filtered(centre, 1)
         with stalled(stack, "erasure"):
             erasure = stack.admin.delete(f"/customers/{centre.customer('Zoe', emails=[zoe])}")
-            wait_for(stack, erasure, "awaitingApplications")
+            wait_for_erasure(stack.admin, erasure, "awaitingApplications")
             inbox.deliver(raw_mail(From=zoe, Subject="Later", X_Spam="Yes"))
             filtered(centre, 2)
             back_up(stack, tmp_path)
@@ -108,7 +136,9 @@ def test_a_restore_leaves_out_erased_mail_that_the_last_release_filtered_under_a
         run_job(old, "mail.readParties")
         sql(old, "UPDATE mail_filtered SET party = sender, party_due = DEFAULT")
         back_up(old, tmp_path)
-        wait_for(old, old.admin.delete(f"/customers/{centre.customer('Zoe', emails=[zoe])}"), "awaitingBackup")
+        wait_for_erasure(
+            old.admin, old.admin.delete(f"/customers/{centre.customer('Zoe', emails=[zoe])}"), "awaitingBackup"
+        )
         run_backup(old, tmp_path, "keys", "keys")
 
     with Stack() as new:

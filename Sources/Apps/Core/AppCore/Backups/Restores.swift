@@ -19,7 +19,6 @@ struct Restores: Sendable {
 
     private struct Due: Decodable {
         let versions: [String: Int]
-        let fingerprint: String?
         let takenAt: Date?
         let clusterSurvived: Bool
     }
@@ -141,7 +140,7 @@ struct Restores: Sendable {
         else { return false }
         let due = try row.decode(Due.self)
         let schema = try await RestoreSchema(loading: due.versions, scope.migrations, in: transaction)
-        try await erasure.eraseFromRestored(fingerprint: due.fingerprint, in: transaction)
+        try await erasure.eraseFromRestored(clusterSurvived: due.clusterSurvived, in: transaction)
         try await transaction.run("DELETE FROM restore_batches")
         try await schema.noteReplacedFiles(of: scope.fileTables)
         for attempt in 1...Self.swapAttempts {

@@ -57,11 +57,9 @@ package struct ErasedIdentifiers: Sendable {
     }
 
     /// Erases from a restored database by the identifiers that were erased after its backup.
-    func eraseFromRestored(fingerprint: String?, in transaction: Transaction) async throws {
-        let erased = try await ErasureDigests(services: services)
-            .erasedSinceBackup(fingerprint: fingerprint, in: transaction)
+    func eraseFromRestored(in transaction: Transaction) async throws {
+        let erased = try await ErasureDigests(services: services).erasedSinceBackup(in: transaction)
         for (time, identifiers) in erased { try await eraseStored(identifiers.sorted(), at: time, in: transaction) }
-        try await ErasureDigests(services: services).addRestored(in: transaction)
     }
 
     /// Whether an erasure would have deleted data of this time, had it been stored under the identifier then.

@@ -12,6 +12,11 @@ struct ErasureConsumer: FeedConsumer {
         let conversation: String
     }
 
+    /// The event's own time is that of the resynchronization, so that its failure holds back every earlier erasure.
+    private struct MissedErasure: Decodable {
+        let erasedAt: Date
+    }
+
     private struct Purged: Decodable {
         let erasure: String
         let customers: [String]
@@ -32,6 +37,7 @@ struct ErasureConsumer: FeedConsumer {
 
     private var cluster: TandemClient { services.erasureClient }
     private var deferred: DeferredEvents { DeferredEvents(self, services) }
+    private var digests: ErasureDigests { ErasureDigests(services: services) }
     var confirmation: ErasureConfirmation {
         ErasureConfirmation(services: services, features: features, deferred: deferred)
     }
@@ -54,11 +60,15 @@ struct ErasureConsumer: FeedConsumer {
             let isOwn = event.typeValue == .conversationErased
             let own = String(event.subject.trimmingPrefix("conversation/"))
             let id = isOwn ? own : try event.data(as: ConversationErased.self).conversation
-            times[id] = min(event.time, times[id] ?? event.time)
+            let time = (try? event.data(as: MissedErasure.self))?.erasedAt ?? event.time
+            times[id] = min(time, times[id] ?? time)
         }
         let erased = conversations(.conversationErased)
         try await ErasedConversations.add(erased, in: transaction)
-        for (id, time) in times { try await eraseByAddress(of: [id], at: time, in: transaction) }
+        for (id, time) in times {
+            let isTimely = try await eraseByAddress(of: id, at: time, in: transaction)
+            try await digests.add(conversation: id, at: isTimely ? time : nil, in: transaction)
+        }
         try await erase(times.keys.sorted(), in: transaction)
         try await expire(conversations(.conversationDeleted), in: transaction)
         let customers = events.filter { $0.typeValue == .customerErased }
@@ -81,8 +91,10 @@ struct ErasureConsumer: FeedConsumer {
         // An unknown conversation stays: an empty or wrong cluster must not make the applications delete their data.
         try await lookUpStoredConversations(in: database) { erased, _ in
             guard !erased.isEmpty else { return }
-            let events = try erased.map {
-                try TandemEvent(missed: "conversation.erased", subject: "conversation/\($0)", at: services.now)
+            let events = try erased.map { id, time in
+                try TandemEvent(
+                    missed: "conversation.erased", subject: "conversation/\(id)",
+                    data: ["erasedAt": .text(TandemJSON.text(of: time))], at: services.now)
             }
             try await database.transaction { try await deferred.applyOrDefer(events, in: $0) }
         }
@@ -106,11 +118,22 @@ struct ErasureConsumer: FeedConsumer {
     }
 
     /// Applies the erasures since a backup to its rows. A restored cluster lacks the conversations of erased customers.
-    func eraseFromRestored(fingerprint: String?, in transaction: Transaction) async throws {
+    ///
+    /// Retention also removes conversations, so a missing one leads to its addresses only if it has a hash. Release
+    /// 5f47f1c stored none: what a cluster from its backup lacks counts as erased, after all of the backup's rows.
+    func eraseFromRestored(clusterSurvived: Bool, in transaction: Transaction) async throws {
+        try await digests.addRestored(in: transaction)
+        let needsHash = try await digests.areKnownToBackup(in: transaction) || clusterSurvived
+        let assumedTime: Date? = needsHash ? nil : .distantFuture
         try await lookUpStoredConversations(in: transaction) { erased, unknown in
-            try await ErasedConversations.insert(erased, in: transaction)
-            try await eraseByAddress(of: erased + unknown, at: .distantFuture, in: transaction)
-            try await erase(erased + unknown, in: transaction)
+            try await ErasedConversations.insert(Array(erased.keys), in: transaction)
+            let gone = erased.keys.sorted() + unknown
+            let recorded = try await digests.times(ofConversations: gone, in: transaction)
+            for id in gone {
+                guard let time = recorded[id] ?? erased[id] ?? assumedTime else { continue }
+                try await eraseByAddress(of: id, at: time, in: transaction)
+            }
+            try await erase(gone, in: transaction)
         }
         for feature in features {
             var page = [""]
@@ -121,7 +144,7 @@ struct ErasureConsumer: FeedConsumer {
                 try await feature.erase(customers: page.filter { !known.contains($0) }, in: transaction)
             }
         }
-        try await ErasedIdentifiers(services).eraseFromRestored(fingerprint: fingerprint, in: transaction)
+        try await ErasedIdentifiers(services).eraseFromRestored(in: transaction)
     }
 
     /// Without a time the erasure is a repetition, and leaves alone what is stored by address.
@@ -141,12 +164,15 @@ struct ErasureConsumer: FeedConsumer {
         }
     }
 
-    private func eraseByAddress(of conversations: [String], at time: Date, in transaction: Transaction) async throws {
-        let timely = try await InputsInFlight(services).withoutLate(conversations, in: transaction)
-        guard !timely.isEmpty else { return }
+    /// Returns false, and does nothing, for the conversation of a ``LateErasure``.
+    @discardableResult
+    private func eraseByAddress(of id: String, at time: Date, in transaction: Transaction) async throws -> Bool {
+        let timely = try await InputsInFlight(services).withoutLate([id], in: transaction)
+        guard !timely.isEmpty else { return false }
         for feature in features {
             try await feature.eraseByAddress(of: timely, receivedBy: time, in: transaction)
         }
+        return true
     }
 
     private func erase(_ conversations: [String], in transaction: Transaction) async throws {
@@ -164,29 +190,31 @@ struct ErasureConsumer: FeedConsumer {
         try await ErasedConversations.remove(conversations, in: transaction)
     }
 
+    /// Below version floor 3 the cluster stores no time of an erasure. The conversation's end is the earliest possible.
     private func lookUpStoredConversations(
-        in database: some SQLExecutor, eachPage: (_ erased: [String], _ unknown: [String]) async throws -> Void
+        in database: some SQLExecutor, eachPage: (_ erased: [String: Date], _ unknown: [String]) async throws -> Void
     ) async throws {
         for feature in features {
             var page = [""]
             while let cursor = page.last {
                 page = try await database.query(feature.conversations(after: cursor, limit: Self.lookupLimit))
                     .map { try $0.get("conversation") }
-                let states = try await withThrowingTaskGroup(of: (String, Bool?).self) { group in
-                    for id in page { group.addTask { (id, try await isErased(id)) } }
-                    return try await group.reduce(into: [String: Bool]()) { $0[$1.0] = $1.1 }
+                let found = try await withThrowingTaskGroup(of: (String, Conversation?).self) { group in
+                    for id in page { group.addTask { (id, try await lookUp(id)) } }
+                    return try await group.reduce(into: [String: Conversation]()) { $0[$1.0] = $1.1 }
                 }
-                try await eachPage(page.filter { states[$0] == true }, page.filter { states[$0] == nil })
+                let erased = found.filter(\.value.isErased).mapValues { $0.erasedAt ?? $0.endedAt ?? $0.createdAt }
+                try await eachPage(erased, page.filter { found[$0] == nil })
             }
         }
     }
 
     /// Returns nil if the cluster does not have the conversation.
-    private func isErased(_ id: String, attempt: Int = 1) async throws -> Bool? {
+    private func lookUp(_ id: String, attempt: Int = 1) async throws -> Conversation? {
         do {
-            return try await cluster.conversationIfPresent(id).map { $0.isErased == true }
+            return try await cluster.conversationIfPresent(id)
         } catch let error as TandemError where error.status == nil && attempt < Self.lookupAttempts {
-            return try await isErased(id, attempt: attempt + 1)
+            return try await lookUp(id, attempt: attempt + 1)
         }
     }
 }

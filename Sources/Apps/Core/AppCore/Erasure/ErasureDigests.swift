@@ -9,6 +9,8 @@ import Foundation
 ///
 /// Each hash has a number that rises in the order of commits. A backup stores the highest one. `covers_until` is
 /// the time up to which data under the identifier is erased.
+///
+/// An erased conversation has a hash with the number 0, which stands for its addresses.
 struct ErasureDigests {
     static let schema = """
         CREATE TABLE erasure_digests (
@@ -28,6 +30,11 @@ struct ErasureDigests {
 
     let services: Services
 
+    /// A query for the fingerprints of this installation and of the restored backup.
+    private var keys: SQL {
+        "SELECT \(services.signer.fingerprint)::text AS fingerprint UNION (SELECT fingerprint FROM restores LIMIT 1)"
+    }
+
     /// The numbers follow the clock, so that those of two installations can be compared.
     func add(_ identifiers: [String], at time: Date, in transaction: Transaction) async throws {
         guard !identifiers.isEmpty else { return }
@@ -42,6 +49,39 @@ struct ErasureDigests {
             ON CONFLICT (digest) DO UPDATE
             SET number = excluded.number, covers_until = greatest(old.covers_until, excluded.covers_until)
             """)
+    }
+
+    /// - Parameter time: nil if the erasure does not extend to the conversation's addresses. A repetition keeps that.
+    func add(conversation: String, at time: Date?, in transaction: Transaction) async throws {
+        try await transaction.query(
+            """
+            INSERT INTO erasure_digests AS old (digest, number, covers_until)
+            SELECT \(sql: Self.conversationDigest(key: "\(services.signer.fingerprint)::text")), 0,
+                \(time ?? Date(timeIntervalSince1970: 0))::timestamptz
+            FROM unnest(\([conversation])::text[]) AS identifier
+            ON CONFLICT (digest) DO UPDATE SET covers_until = greatest(old.covers_until, excluded.covers_until)
+            WHERE old.covers_until > 'epoch'
+            """)
+    }
+
+    /// Returns the `covers_until` of those that have a hash.
+    func times(ofConversations ids: [String], in transaction: Transaction) async throws -> [String: Date] {
+        guard !ids.isEmpty else { return [:] }
+        let rows = try await transaction.query(
+            """
+            SELECT identifier, (
+                SELECT min(covers_until) FROM erasure_digests WHERE digest = ANY(ARRAY(
+                    SELECT \(sql: Self.conversationDigest(key: "fingerprint")) FROM (\(sql: keys)) AS keys))) AS time
+            FROM unnest(\(ids)::text[]) AS identifier
+            """)
+        var times: [String: Date] = [:]
+        for row in rows { times[try row.get("identifier")] = try row.optional("time", as: Date.self) }
+        return times
+    }
+
+    /// Whether the backup that is being restored comes from a release that stores these hashes.
+    func areKnownToBackup(in transaction: Transaction) async throws -> Bool {
+        try await !transaction.query("SELECT FROM restore_batches WHERE table_name = \(Self.lastNumberTable)").isEmpty
     }
 
     /// Adds the key file's entries of a restore.
@@ -88,18 +128,14 @@ struct ErasureDigests {
         ).map { try $0.get("entry") }
     }
 
-    func lastNumber(in snapshot: Transaction) async throws -> String? {
-        try await snapshot.query("SELECT max(number) FROM erasure_digests")[0].optional("max")
+    func lastNumber(in snapshot: Transaction) async throws -> String {
+        try await snapshot.query("SELECT coalesce(max(number), 0) AS last FROM erasure_digests")[0].get("last")
     }
 
     /// Returns the identifiers in the restored tables that were erased after the backup, by their `covers_until`.
-    /// - Parameter fingerprint: that of the backup, if the client has sent it.
-    func erasedSinceBackup(fingerprint: String?, in transaction: Transaction) async throws -> [Date: Set<String>] {
-        let keys = Array(Set([fingerprint, services.signer.fingerprint].compactMap(\.self)))
+    func erasedSinceBackup(in transaction: Transaction) async throws -> [Date: Set<String>] {
         let later: SQL = """
-            SELECT digest, covers_until FROM (\(sql: Self.restoredEntries)
-                UNION ALL SELECT digest, number, covers_until FROM erasure_digests) AS erased
-            WHERE number > (
+            SELECT digest, covers_until FROM erasure_digests WHERE number > (
                 SELECT coalesce(max(content::bigint), 0) FROM restore_batches
                 WHERE table_name = \(Self.lastNumberTable))
             """
@@ -109,13 +145,15 @@ struct ErasureDigests {
                 """
                 SELECT identifier, max(covers_until)
                 FROM (\(sql: try await data.storedIdentifiers(in: transaction))) AS stored,
-                    unnest(\(keys)::text[]) AS fingerprint, (\(sql: later)) AS later
+                    (\(sql: keys)) AS keys, (\(sql: later)) AS later
                 WHERE \(sql: Self.digest(key: "fingerprint")) = digest GROUP BY identifier
                 """)
             for row in rows { identifiers[try row.get("max"), default: []].insert(try row.get("identifier")) }
         }
         return identifiers
     }
+
+    private static func conversationDigest(key: SQL) -> SQL { digest(key: "'conversation ' || \(sql: key)") }
 
     private static func digest(key: SQL) -> SQL {
         "encode(sha256(convert_to(\(sql: key) || identifier, 'UTF8')), 'hex')"

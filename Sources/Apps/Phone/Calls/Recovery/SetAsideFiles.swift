@@ -30,9 +30,14 @@ struct SetAsideFiles {
     let services: Services
 
     /// - Parameter subjects: ids of conversations, or phone numbers.
-    static func erase(naming subjects: [String], at time: Date, in transaction: Transaction) async throws {
+    static func erase(
+        naming subjects: [String], setAsideBy limit: Date = .distantFuture, at time: Date, in transaction: Transaction
+    ) async throws {
         try await transaction.query(
-            "UPDATE set_aside_files SET subjects = NULL, time = \(time) WHERE subjects && \(subjects)::text[]")
+            """
+            UPDATE set_aside_files SET subjects = NULL, time = \(time)
+            WHERE subjects && \(subjects)::text[] AND time <= \(limit)
+            """)
     }
 
     /// Whether a folder that was erased since this time is still on disk.
