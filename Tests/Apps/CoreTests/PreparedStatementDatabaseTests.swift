@@ -43,6 +43,18 @@ import Testing
         }
     }
 
+    @Test(arguments: ["SET LOCAL enable_seqscan = off", "SELECT set_config('enable_seqscan', 'off', true)"])
+    func `a transaction with its own settings uses no prepared statement`(setting: String) async throws {
+        try await withPostgres { database in
+            let prepared = try await database.transaction { transaction in
+                try await transaction.query(SQL(stringLiteral: setting))
+                for _ in 0..<5 { try await transaction.query("SELECT 7") }
+                return try await transaction.query("SELECT FROM pg_prepared_statements WHERE statement = 'SELECT 7'")
+            }
+            #expect(prepared.isEmpty)
+        }
+    }
+
     @Test func `a session holds a bounded number of prepared statements`() async throws {
         try await withPostgres { database in
             for number in 0..<300 { try await runUntilPrepared("SELECT \(number)", in: database) }

@@ -23,7 +23,7 @@ final class Session {
     private(set) var tag = ""
     /// The last warning of the last call.
     private(set) var warning: String?
-    /// Whether the open transaction has run `SET`.
+    /// Whether the open transaction has run `SET`, or a statement whose first column is `set_config`.
     private(set) var hasLocalSettings = false
     var statements = StatementCache()
     private var isCommitUnconfirmed = false
@@ -132,7 +132,8 @@ final class Session {
                 outcome = .failure(error)
             } else {
                 tag = String(cString: PQcmdStatus(result))
-                if tag == "SET" { hasLocalSettings = true }
+                let isSetConfig = PQnfields(result) > 0 && strcmp(PQfname(result, 0), "set_config") == 0
+                if tag == "SET" || isSetConfig { hasLocalSettings = true }
                 outcome = .success(Self.rows(of: result))
             }
         }
