@@ -11,7 +11,8 @@ struct ChangeConsumer: FeedConsumer {
     let services: Services
 
     func isAffected(by events: [TandemEvent], in database: Database) async throws -> Bool {
-        try await !database.query(
+        guard !events.allSatisfy(\.concernsMessage) else { return false }
+        return try await !database.query(
             "SELECT WHERE EXISTS (SELECT FROM case_agents) OR EXISTS (SELECT FROM case_requests)"
         ).isEmpty
     }
@@ -19,7 +20,7 @@ struct ChangeConsumer: FeedConsumer {
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
         var conversations: Set<String> = []
         var agents: Set<String> = []
-        for event in events {
+        for event in events where !event.concernsMessage {
             let id = String(event.subject.drop { $0 != "/" }.dropFirst())
             if event.subject.hasPrefix("agent/") { agents.insert(id) }
             if event.subject.hasPrefix("conversation/") { conversations.insert(id) }

@@ -28,6 +28,7 @@ def test_messages_count_by_channel_agent_and_interaction(stack, centre, other_ce
         times = [datetime.fromisoformat(message["time"]) for message in agent.messages()]
         agent.end()
         wait_for_totals(api, "channels", conversations=1, messagesSent=3, automaticMessages=1, responses=1)
+        wait_for_totals(api, "channels", measuredResponses=1)
         stack.advance(minutes=17)
         wait_for_roll_ups(stack)
         sms.report(sms.sent()[-1], "undelivered")

@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import Foundation
 import JSONDocuments
 import TandemSDK
 
@@ -45,7 +46,8 @@ struct FactConsumer: FeedConsumer {
             if facts.messages.contains(where: \.unmeasured) { hasResponses = true }
         }
         if hasResponses {
-            try await services.jobs.schedule(OpenResponseJob.name, key: "all", at: services.now, in: transaction)
+            try await services.jobs.schedule(
+                OpenResponseJob.name, key: "all", at: services.now + OpenResponseJob.delay, in: transaction)
         }
         try await writer.changeDeliveries(deliveries)
         try await writer.start(periods)

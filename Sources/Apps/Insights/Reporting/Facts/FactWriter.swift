@@ -21,10 +21,13 @@ struct FactWriter {
         guard !ids.isEmpty else { return }
         try await Reporting.retainFacts(during: transaction)
         let wanted: SQL = "conversation = ANY(\(ids)) ORDER BY number"
-        let oldInteractions = Dictionary(grouping: try await Interaction.read(wanted, in: transaction)) {
+        let stored = try await transaction.query(
+            "SELECT (\(sql: Interaction.selection(wanted))) AS interactions, (\(sql: Leg.selection(wanted))) AS legs")[
+                0]
+        let oldInteractions = Dictionary(grouping: try stored.json("interactions", as: [Interaction].self)) {
             $0.conversation
         }
-        let oldLegs = Dictionary(grouping: try await Leg.read(wanted, in: transaction)) { $0.conversation }
+        let oldLegs = Dictionary(grouping: try stored.json("legs", as: [Leg].self)) { $0.conversation }
         let hasTasks = ids.contains { $0.hasPrefix("w-") }
         let oldTasks = Dictionary(grouping: hasTasks ? try await TaskFact.read(wanted, in: transaction) : []) {
             $0.conversation
@@ -142,11 +145,14 @@ private struct Changes<Row: Fact> {
 
 extension Fact {
     static func read(_ condition: SQL, in transaction: Transaction) async throws -> [Self] {
-        try await transaction.query(
-            """
-            SELECT json_strip_nulls(coalesce(json_agg(fact), '[]')) AS facts
-            FROM (SELECT * FROM \(raw: source.table) WHERE \(sql: condition)) AS fact
-            """)[0].json("facts")
+        try await transaction.query(selection(condition))[0].json("facts")
+    }
+
+    fileprivate static func selection(_ condition: SQL) -> SQL {
+        """
+        SELECT json_strip_nulls(coalesce(json_agg(fact), '[]')) AS facts
+        FROM (SELECT * FROM \(raw: source.table) WHERE \(sql: condition)) AS fact
+        """
     }
 }
 

@@ -23,6 +23,8 @@ struct OpenResponseJob: Sendable {
 
     /// Also the lock that prevents a deadlock with changes of deliveries, which update the same rows.
     static let name = "reports.measureResponses"
+    /// Responses collect for this many seconds, and share a run.
+    static let delay: TimeInterval = 5
     private static let batchSize = 1_000
     /// The cluster lists at most 366 days at once.
     private static let window: TimeInterval = 365 * 86_400
@@ -47,7 +49,7 @@ struct OpenResponseJob: Sendable {
             let periods = try await openPeriods(of: ids, from: start - 1, to: end + 1)
             for index in indices { responses[index].open = Self.milliseconds(of: responses[index].wait, in: periods) }
         }
-        try await save(responses)
+        try await save(responses, writtenAt: end)
         return responses.count == Self.batchSize ? .again(at: services.now) : .done
     }
 
@@ -101,7 +103,7 @@ struct OpenResponseJob: Sendable {
         return total
     }
 
-    private func save(_ responses: [Response]) async throws {
+    private func save(_ responses: [Response], writtenAt time: Date) async throws {
         try await services.database.transaction { transaction in
             try await transaction.lock(Self.name)
             try await transaction.query(
@@ -113,7 +115,7 @@ struct OpenResponseJob: Sendable {
                     AND message.interaction = measured.interaction
                 """)
             let quarters = Set(responses.map(\.began.quarter))
-            try await FactSource.messages.invalidate(quarters, now: services.now, in: transaction)
+            try await FactSource.messages.invalidate(quarters, now: time, in: transaction)
         }
     }
 }
