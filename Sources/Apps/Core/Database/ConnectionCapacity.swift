@@ -1,8 +1,8 @@
 /// Compares the connections that the running instances can open with those that the server admits.
 package struct ConnectionCapacity: Sendable {
-    /// Outside the main pool: feed consumers 6, reports 4, files 3, and one each for control, notifications, incoming
+    /// Outside the main pool: feed consumers 4, reports 4, files 3, and one each for control, notifications, incoming
     /// mail, health checks, and a backup or index build.
-    static let furtherConnections = 18
+    static let furtherConnections = 16
     /// With fewer, work that holds one connection and needs another cannot finish.
     static let minimum = 12
 

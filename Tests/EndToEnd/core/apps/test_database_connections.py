@@ -74,7 +74,7 @@ def test_three_instances_fit_the_default_limit_and_close_idle_connections(stack,
         serve_a_burst(stack, site, instances)
 
         peak = int(postgres.execute(sessions))
-        assert peak <= 3 * 28
+        assert peak <= 3 * 24
         assert "connection slots" not in postgres.logged()
         assert not any("max_connections" in apps.log.read_text() for apps in instances)
         until(lambda: int(postgres.execute(sessions)) <= peak - 12, "idle connections to close")
@@ -83,7 +83,7 @@ def test_three_instances_fit_the_default_limit_and_close_idle_connections(stack,
 def test_a_low_limit_is_logged_and_the_pools_share_it(stack, site, postgres):
     with instance(stack, ordinary_role(postgres, "tight", limit=18)) as apps:
         serve_a_burst(stack, site, [apps])
-        assert "admits 18 connections, but one instance needs up to 28" in apps.log.read_text()
+        assert "admits 18 connections, but one instance needs up to 24" in apps.log.read_text()
 
 
 def test_a_limit_that_cannot_work_is_refused(stack, postgres):

@@ -3,6 +3,7 @@
 import re
 import time
 from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -17,6 +18,7 @@ stack = own_stack(test_clock=True)
 
 IDLE_STATEMENTS_A_SECOND = 12
 CHAT_STATEMENTS = 500
+CONNECTIONS = 15
 
 
 def reads(stack):
@@ -70,6 +72,15 @@ def test_idling_and_a_chat_stay_within_their_statements(stack, centre):
         settle(stack)
     allowed = CHAT_STATEMENTS + IDLE_STATEMENTS_A_SECOND * (time.monotonic() - start)
     assert busy.count() <= allowed, Counter(busy.matching())
+
+
+def test_concurrent_chats_stay_within_their_connections(stack, centre):
+    """The sizes of the pools give this bound, so it holds at any speed."""
+    sessions = "SELECT count(*) FROM pg_stat_activity WHERE application_name LIKE 'tandem-apps%'"
+    deployment = centre.deployment(centre.queue())
+    with ThreadPoolExecutor(20) as threads:
+        list(threads.map(lambda _: centre.visitor(deployment).say("Hello"), range(20)))
+    assert int(sql(stack, sessions)[0]) <= CONNECTIONS
 
 
 @pytest.mark.parametrize("trouble", ["slow", "failing", "rewound"])

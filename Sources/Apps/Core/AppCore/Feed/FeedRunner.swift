@@ -17,7 +17,7 @@ final class FeedRunner: Sendable {
         var deferred = 0
     }
 
-    private static let connections = 6
+    private static let connections = 4
     /// One page wakes many consumers, whose transactions are short enough to take turns.
     private static let growthDelay = Duration.milliseconds(200)
     /// A change of the stored state by others, such as a restore, is noticed at the next commit or after about this.

@@ -35,7 +35,7 @@ package struct Settings: APIModel {
     }
 
     package struct Postgres: APIModel {
-        package static let rules = ["connections": FieldRule(.integer(2...200), standard: 10)]
+        package static let rules = ["connections": FieldRule(.integer(2...200), standard: 8)]
         let directory: String?
         let programs: String?
         let url: String?
