@@ -26,9 +26,11 @@ package enum Desktop: Feature {
     package static func install(in registry: inout Registry, _ services: Services) {
         registry.add(ConfigurationStore<StandardResponse>(services))
         registry.routes += NoteRoutes.routes + ConversationRoutes().routes
+        let workbins = WorkbinWatchers(services)
+        registry.backgroundTasks.append(workbins.run)
         registry.sockets.append(
             SocketRoute("/session/events", frames: TabFrame.schemas) { call, socket in
-                try await TabConnection.serve(call, socket)
+                try await TabConnection.serve(call, socket, workbins)
             })
     }
 }

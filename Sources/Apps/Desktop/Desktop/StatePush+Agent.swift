@@ -5,7 +5,7 @@ import TandemSDK
 extension StatePush {
     /// A conversation's event can arrive before the agent's own shard has applied the change.
     private static let agentLag = Duration.milliseconds(500)
-    /// Some changes of assigned work have no event. Without work, only changes of the agent's settings have none.
+    /// Some changes of assigned work have no event. Nor have the default utilization and a group's members.
     private static let busyRecheck = Duration.seconds(10)
     private static let idleRecheck = Duration.seconds(120)
 

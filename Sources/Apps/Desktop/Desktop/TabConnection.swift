@@ -22,6 +22,7 @@ struct TabConnection {
     private let socket: WebSocket
     private let user: Principal
     private let agent: StatePush
+    private let workbins: WorkbinWatchers
     private var isPushing = false
     /// Retains the sources of the agent's pushes, once the tab has asked for them.
     private var agentSubscriptions: [any Sendable] = []
@@ -30,14 +31,15 @@ struct TabConnection {
     private var watches: [String: Watch] = [:]
     private var typing = RateLimit(count: 10, seconds: 10)
 
-    private init(_ services: Services, _ socket: WebSocket, _ user: Principal) {
+    private init(_ services: Services, _ socket: WebSocket, _ user: Principal, _ workbins: WorkbinWatchers) {
+        self.workbins = workbins
         self.services = services
         self.socket = socket
         self.user = user
         agent = .agent(user, socket, services)
     }
 
-    static func serve(_ call: Call, _ socket: WebSocket) async throws {
+    static func serve(_ call: Call, _ socket: WebSocket, _ workbins: WorkbinWatchers) async throws {
         let services = call.services
         var messages = socket.messages.makeAsyncIterator()
         var token: String?
@@ -51,10 +53,12 @@ struct TabConnection {
             if call.bearerToken == nil { try call.requireOwnOrigin() }
             user = try await call.principal()
         }
-        let hints = services.hub.subscribe(to: TabAudience.topic) { update in
-            if case .reset = update { return socket.send(hint: TabHint.reset) }
-            guard case .signal(let signal) = update, TabAudience(of: signal).includes(user) else { return }
-            socket.send(["type": .text(signal.name)])
+        let hints = [TabAudience.topic, TabAudience.topic(of: user.id)].map { topic in
+            services.hub.subscribe(to: topic) { update in
+                if case .reset = update, topic == TabAudience.topic { return socket.send(hint: TabHint.reset) }
+                guard case .signal(let signal) = update, TabAudience(of: signal).includes(user) else { return }
+                socket.send(["type": .text(signal.name)])
+            }
         }
         let outages = services.hub.subscribe(to: Hub.databaseTopic) { update in
             guard case .signal = update else { return }
@@ -62,7 +66,7 @@ struct TabConnection {
         }
         defer { withExtendedLifetime((hints, outages)) {} }
         if !services.hasDatabase { socket.send(hint: TabHint.degraded) }
-        var tab = TabConnection(services, socket, user)
+        var tab = TabConnection(services, socket, user, workbins)
         let agent = tab.agent
         async let _: Void = followAgent(user, agent, services, socket)
         // Closing makes the tab reconnect with its new rights.
@@ -136,9 +140,11 @@ struct TabConnection {
             services.hub.subscribe(to: Hub.topic(agent: user.id)) { [agent] update in
                 if case .event(let event) = update, !event.concernsMessage { agent.didChange() }
             },
-            services.activity.watchQueues(of: user.id) { [socket] queues in
+            services.activity.watchQueues(of: user.id, onSettings: { [agent] in agent.didChange() }) {
+                [socket] queues in
                 socket.send(["type": "queues", "items": .list(queues.map(\.json))])
             },
+            workbins.add(user, socket),
         ]
     }
 

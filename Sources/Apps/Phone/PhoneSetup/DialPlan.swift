@@ -144,6 +144,16 @@ package struct DialPlan: Sendable {
 
     package func phone(of user: String) -> String? { phonesByUser[user] }
 
+    package func phoneName(of user: String) -> String? { phone(of: user).flatMap { phones[$0]?.name } }
+
+    /// Returns the users whose desk phone's name or whose number differs.
+    package func usersWithOtherPhones(than old: DialPlan) -> [String] {
+        let users = [self, old].flatMap { Array($0.phonesByUser.keys) + $0.numbersByUser.keys }
+        return Set(users).compactMap(\.self).filter {
+            phoneName(of: $0) != old.phoneName(of: $0) || number(of: $0) != old.number(of: $0)
+        }
+    }
+
     /// Returns a user's number: for outside calls an international one, and otherwise the shortest.
     package func number(of user: String, isOutside: Bool = false) -> String? {
         numbersByUser[user]?.filter { !isOutside || $0.hasPrefix("+") }.min { ($0.count, $0) < ($1.count, $1) }

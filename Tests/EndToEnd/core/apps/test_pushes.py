@@ -1,6 +1,7 @@
 """The content that the sockets of the desktop and the widget send on request."""
 
-from support.waiting import until
+from support.waiting import until, until_equal
+from support.work import Work
 
 
 def pushing_tab(centre, user, *conversations):
@@ -35,6 +36,53 @@ def test_pushed_state_follows_changes_and_equals_the_routes(centre):
     until(lambda: api.get(agent)["inHand"][0]["state"] == "held", "the hold to reach the agent")
     tab.expect("state", value={"agent": api.get(agent), "offers": []})
     tab.expect("queues", items=api.get(f"{agent}/queues")["items"])
+
+
+def test_an_idle_agent_receives_changed_settings(centre):
+    agent, queue = centre.agent("Ann Lee"), centre.queue()
+    tab = pushing_tab(centre, agent)
+    refresh(tab, "agent")
+    tab.expect("workbins")
+
+    def pushed(field):
+        return [frame for frame in tab.frames if frame["type"] == "state"][-1]["value"]["agent"][field]
+
+    centre.admin.put(f"/queues/{queue}/members/{agent.id}", {})
+    tab.expect("queues", items=agent.api.get(f"/agents/{agent.id}/queues")["items"])
+    for name in ("Ann Roe", "Ann Poe"):
+        centre.admin.put(f"/agents/{agent.id}", {"name": name, "division": centre.division})
+        until_equal(lambda: pushed("name"), name)
+    assert pushed("queues") == [queue]
+
+
+def test_an_agent_receives_the_counts_of_only_the_workbins_that_she_may_use(centre, other_centre, work):
+    ann, bob, worktype = centre.agent("Ann"), centre.agent("Bob"), work.worktype()
+    tab = pushing_tab(centre, ann)
+    refresh(tab, "agent")
+    tab.expect("workbins", items=[])
+
+    def pushed():
+        items = [frame for frame in tab.frames if frame["type"] == "workbins"][-1]["items"]
+        return {item["id"]: item["takeable"] for item in items}
+
+    def expect_counts(counts):
+        until_equal(pushed, counts)
+        groups = ann.api.get("/workitems/summary", groupBy="workbin")["groups"]["workbin"]
+        assert {group["id"]: group["takeable"] for group in groups if group["takeable"]} == counts
+
+    theirs = Work(other_centre)
+    theirs.item(theirs.worktype(), workbin=theirs.workbin())
+    group = centre.create("groups", "Experts", members=[bob.id])
+    experts = work.workbin("Experts", owner={"kind": "group", "id": group})
+    bobs, anns = (work.workbin(agent.name, owner={"kind": "agent", "id": agent.id}) for agent in (bob, ann))
+    general = work.workbin()
+    items = [work.item(worktype, workbin=workbin) for workbin in (experts, bobs, anns, general, general)]
+    expect_counts({anns: 1, general: 2})
+
+    centre.create("groups", "Experts", members=[ann.id])
+    expect_counts({anns: 1, general: 2, experts: 1})
+    work.source.post(f"/workitems/{items[-1]}/cancel", {})
+    expect_counts({anns: 1, general: 1, experts: 1})
 
 
 def test_a_client_that_does_not_ask_gets_no_content(centre):

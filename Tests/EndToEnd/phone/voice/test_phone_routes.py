@@ -89,3 +89,12 @@ def test_an_instance_without_voice_serves_the_phone(stack, calls, queue, ann):
         call.wait_hears(set())
         api.post(commands, {"action": "hangUp"})
         call.wait_ended()
+
+
+def test_a_new_number_refreshes_the_phone_of_its_user(calls, centre):
+    user = centre.agent("Bob")
+    tab = centre.connect(user)
+    number = calls.number("Bob", user=user.id)
+
+    tab.expect("phone")
+    assert user.api.get("/phone")["number"] == number

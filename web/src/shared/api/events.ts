@@ -11,10 +11,11 @@ export type CloudEvent = Omit<Api.CloudEvent, "data"> & { data?: Record<string, 
 
 /** A frame from the server. After `ready` and `reset`, load everything again. */
 export type ServerEvent =
-  | Exclude<Api.TabServerFrame, { type: "ping" | "event" | "read" | "queues" }>
+  | Exclude<Api.TabServerFrame, { type: "ping" | "event" | "read" | "queues" | "workbins" }>
   | { type: "event"; event: CloudEvent; message?: Api.Message }
   | { type: "read"; conversation: string; marks?: Api.ReadMarks }
-  | { type: "queues"; items: Api.AgentQueue[] };
+  | { type: "queues"; items: Api.AgentQueue[] }
+  | { type: "workbins"; items?: { id: string; name: string; takeable: number }[] };
 
 /** `reconnecting`: the socket is lost. `offline`: the socket is open, but the server reaches no routing node. */
 export type ConnectionState = "connecting" | "live" | "reconnecting" | "offline";

@@ -58,6 +58,8 @@ package struct ActivityIndex: Sendable {
 
     package func count(of queue: String) -> QueueCount? { counts[queue] }
 
+    package func members(of queue: String) -> Set<String> { members[queue] ?? [] }
+
     /// Returns an agent's queues by name.
     package func queues(of agent: String) -> [QueueCount] {
         (queuesOfAgent[agent] ?? []).compactMap { counts[$0] }.map { (order: ($0.name.lowercased(), $0.id), queue: $0) }

@@ -14,6 +14,7 @@ package final class QueueWatchers: Sendable {
 
     private struct Watcher {
         let agent: String
+        let onSettings: @Sendable () -> Void
         let receive: @Sendable ([QueueCount]) -> Void
         var delivered: [QueueCount]?
         var readAt: ContinuousClock.Instant?
@@ -45,10 +46,13 @@ package final class QueueWatchers: Sendable {
         self.readIndex = readIndex
     }
 
-    func add(_ agent: String, _ receive: @escaping @Sendable ([QueueCount]) -> Void) -> Watch {
+    func add(
+        _ agent: String, _ onSettings: @escaping @Sendable () -> Void,
+        _ receive: @escaping @Sendable ([QueueCount]) -> Void
+    ) -> Watch {
         let number = state.withLock { state in
             state.lastNumber += 1
-            state.watchers[state.lastNumber] = Watcher(agent: agent, receive: receive)
+            state.watchers[state.lastNumber] = Watcher(agent: agent, onSettings: onSettings, receive: receive)
             state.new.insert(state.lastNumber)
             if !state.isRunning { Task.detached { await self.run() } }
             state.isRunning = true
@@ -66,10 +70,13 @@ package final class QueueWatchers: Sendable {
 
     private func run() async {
         var revision = 0
+        var version: Int?
         while continuesRunning() {
             do {
                 let index = try await readIndex()
                 if let index { serve(from: index, after: revision) } else { try await readForEach() }
+                if let index, index.configurationVersion != version { announceSettings(in: index, after: revision) }
+                version = index?.configurationVersion
                 revision = index?.revision ?? 0
             } catch {
                 failures.report("the counts of the queues cannot be read", error)
@@ -93,6 +100,12 @@ package final class QueueWatchers: Sendable {
             return state.watchers.filter { new.contains($0.key) || changed?.contains($0.value.agent) ?? true }
         }
         for (number, watcher) in due { deliver(index.queues(of: watcher.agent), to: watcher, number) }
+    }
+
+    private func announceSettings(in index: ActivityIndex, after revision: Int) {
+        let changed = index.agents(changedAfter: revision).map { Set($0) }
+        let due = state.withLock { $0.watchers.values.filter { changed?.contains($0.agent) ?? true } }
+        for watcher in due { watcher.onSettings() }
     }
 
     private func readForEach() async throws {

@@ -15,12 +15,14 @@ package final class SharedActivity: Sendable {
     private let indexReads: BatchedReads<Bool, ActivityIndex?>
     private let agentReads: BatchedReads<Bool, AgentReading>
     private let watchers: QueueWatchers
+    private let copy: Copy
 
     init(_ gateway: ClusterGateway, failures: FailureLog) {
         let cluster = gateway.client(for: Self.reader)
         let copy = Copy(cluster)
         let indexReads = BatchedReads<Bool, ActivityIndex?> { _ in try await copy.updateIndex() }
         self.cluster = cluster
+        self.copy = copy
         self.indexReads = indexReads
         agentReads = BatchedReads { _ in try await copy.updateAgents(to: indexReads.value(for: true)) }
         watchers = QueueWatchers(cluster, failures: failures) { try await indexReads.value(for: true) }
@@ -29,14 +31,19 @@ package final class SharedActivity: Sendable {
     /// Returns nil until the cluster's upgrade to this release is finished.
     package func index() async throws -> ActivityIndex? { try await indexReads.value(for: true) }
 
+    /// The configuration's version at the last read, or nil before the first. Any watch of queues keeps it current.
+    package var lastConfigurationVersion: Int? { copy.configurationVersion }
+
     package func agents() async throws -> AgentReading { try await agentReads.value(for: true) }
 
     /// Delivers an agent's queues soon, and again when they change, for as long as the result is retained.
-    /// - Parameter receive: must not block.
+    /// Neither function may block.
+    /// - Parameter onSettings: called when the agent's document or memberships may have changed.
     package func watchQueues(
-        of agent: String, _ receive: @escaping @Sendable ([QueueCount]) -> Void
+        of agent: String, onSettings: @escaping @Sendable () -> Void,
+        _ receive: @escaping @Sendable ([QueueCount]) -> Void
     ) -> QueueWatchers.Watch {
-        watchers.add(agent, receive)
+        watchers.add(agent, onSettings, receive)
     }
 
     /// The results of the last reads. ``BatchedReads`` runs each method for one caller at a time.
@@ -46,6 +53,8 @@ package final class SharedActivity: Sendable {
         private let agents = Mutex((revision: 0, reading: AgentReading([])))
 
         init(_ cluster: TandemClient) { self.cluster = cluster }
+
+        var configurationVersion: Int? { index.withLock { $0.revision > 0 ? $0.configurationVersion : nil } }
 
         func updateIndex() async throws -> ActivityIndex? {
             guard let changes = try await cluster.activityChanges(after: index.withLock { $0.position }) else {

@@ -62,6 +62,8 @@ package final class Hub: Sendable {
     private static let resetTopic = "*"
     /// The topic on which this instance signals that PostgreSQL has failed or returned.
     package static let databaseTopic = "database"
+    /// The topic of all work items' events.
+    package static let workItemTopic = "workitems"
 
     private let instance = Signer.randomID()
     private let listener: NotificationListener
@@ -166,6 +168,9 @@ package final class Hub: Sendable {
                     switch update {
                     case .event(let event):
                         deliver(.event(event), to: event.subject)
+                        if event.type.hasPrefix("com.tandem.workitem.") {
+                            deliver(.event(event), to: Self.workItemTopic)
+                        }
                         if let agent = event.document.string(at: "data", "agent") {
                             deliver(.event(event), to: Self.topic(agent: agent))
                         }
@@ -188,6 +193,8 @@ package final class Hub: Sendable {
 
     func deliver(_ update: Update, to topic: String) {
         guard topic != Self.resetTopic else { return resetAll() }
+        var topic = topic
+        if case .signal(let signal) = update, topic == TabAudience.topic { topic = TabAudience(of: signal).localTopic }
         for receive in subscribers.withLock({ Array(($0[topic] ?? [:]).values) }) { receive(update) }
     }
 

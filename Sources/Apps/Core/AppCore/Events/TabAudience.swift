@@ -26,6 +26,14 @@ package struct TabAudience: Hashable, Sendable {
         return Signal(hint.rawValue, on: Self.topic, details.compactMapValues { $0 })
     }
 
+    /// The topic on which an instance delivers the signals for one user, so that they do not visit every tab.
+    package static func topic(of user: String) -> String { "\(topic)/\(user)" }
+
+    var localTopic: String {
+        guard let user, permission == nil, self != .everybody else { return Self.topic }
+        return Self.topic(of: user)
+    }
+
     package func includes(_ principal: Principal) -> Bool {
         if self == .everybody { return true }
         guard let permission, principal.permissions.contains(permission) else { return principal.id == user }

@@ -41,6 +41,7 @@ package enum TabFrame {
             .frame("event", [.required("event", .anything, "A CloudEvent."), message]),
             .frame("watching", [conversations]), .frame("pushing"), StatePush.serverFrame,
             .frame("queues", [.required("items", .anything, "The agent's queues.")]),
+            .frame("workbins", [.optional("items", .anything, "The agent's workbins with takeable items.")]),
             .frame("markFailed", [conversation]),
         ]
         return SocketFrames(

@@ -50,6 +50,9 @@ extension Exchange {
         fileprivate var interval: Duration { self == .browsers ? .seconds(2) : .seconds(10) }
     }
 
+    /// With more changed users, one signal refreshes all phones.
+    private static let singleRefreshLimit = 1_000
+
     func request(_ task: PeriodicTask) {
         dueTasks.withLock { _ = $0.insert(task) }
         taskChanges.notify()
@@ -60,6 +63,7 @@ extension Exchange {
         defer { withExtendedLifetime(subscriptions) {} }
         var unfinishedPayments: Date? = task == .health ? services.now : nil
         var round = 0
+        var announced: DialPlan?
         while let isRequested = try? await taskChanges.wait(
             upTo: task.interval, until: { dueTasks.withLock { $0.remove(task) != nil } })
         {
@@ -70,6 +74,7 @@ extension Exchange {
                     if !isRequested, round % 3 == 0 { await plans.invalidateIfOutdated() }
                     // An instance can stop between a change and its signal.
                     if !isRequested, round % 30 == 0 { plans.invalidate() }
+                    if isRequested || announced == nil { announced = try await refreshPhones(changedSince: announced) }
                     if isConnected { try await configureAsterisk(isForced: false) }
                     speaker.deleteUnusedSounds()
                 case .recordings:
@@ -88,6 +93,18 @@ extension Exchange {
                 report("the phone system's task \"\(task)\" has failed, and is repeated", error)
             }
         }
+    }
+
+    /// Refreshes the phones of users who have another desk phone or number, and returns the present plan.
+    private func refreshPhones(changedSince old: DialPlan?) async throws -> DialPlan {
+        let plan = try await plans.current()
+        let users = plan.usersWithOtherPhones(than: old ?? DialPlan())
+        if users.count > Self.singleRefreshLimit {
+            services.hub.publish(TabAudience.everybody.signal(.phone))
+        } else {
+            for user in users { refreshPhone(of: user) }
+        }
+        return plan
     }
 
     /// Writes the trunks, phones and music, and makes Asterisk read what has changed.

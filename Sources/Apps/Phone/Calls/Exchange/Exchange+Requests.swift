@@ -63,7 +63,7 @@ extension Exchange {
         if !knowsRights(of: user) { _ = try? await principal(of: user) }
         var phone = Phone(
             isAvailable: true, connection: isConnected ? browsers.channel(of: user) : nil,
-            deskPhone: plan.phone(of: user).flatMap { plan.phones[$0]?.name }, number: plan.number(of: user))
+            deskPhone: plan.phoneName(of: user), number: plan.number(of: user))
         for session in sessions(ofUser: user) {
             if let call = await session.view(for: user) { phone.calls.append(call) }
         }

@@ -195,6 +195,7 @@ export class Desktop {
     else if (frame.type === "event") this.receiveEvent(frame.event, frame.message);
     else if (frame.type === "pushing") this.agent.reload();
     else if (frame.type === "queues") this.agent.showQueues(frame.items);
+    else if (frame.type === "workbins") this.agent.workbins.set(frame.items);
     else if (frame.type === "markFailed") this.live.get(frame.conversation)?.saveReadMark();
     else if (frame.type === "read" && frame.marks) this.live.get(frame.conversation)?.showMarks(frame.marks);
     else if (frame.type === "note") this.receiveNote(frame.conversation);

@@ -1,4 +1,4 @@
-import { api, events, PushedDocument, serverNow } from "../../../../shared/api";
+import { api, events, PushedDocument, type ServerEvent, serverNow } from "../../../../shared/api";
 import type { Agent, AgentQueue, Offer } from "../../../../shared/api/generated";
 import { reloader, Store } from "../../../../shared/state";
 import type { Presence } from "../model/presence";
@@ -19,6 +19,8 @@ const settleMs = 500;
 /** Loads the signed-in agent with its offers and queues, and changes its presence. */
 export class LiveAgent {
   readonly data = new Store<AgentData>({ offers: [] });
+  /** The workbins that have work for the agent, while the server pushes them. */
+  readonly workbins = new Store<Extract<ServerEvent, { type: "workbins" }>["items"]>(undefined);
   private readonly path: { id: string };
   /** Offers that have ended but may still be listed in a response that is on its way. */
   private endedOffers: string[] = [];
@@ -55,6 +57,7 @@ export class LiveAgent {
   reloadUnlessPushed(): void {
     if (!this.source.isFollowed) this.reload();
     const isPushed = events.pushes.has("agent");
+    if (!isPushed) this.workbins.set(undefined);
     if (!this.data.get().queues || !(isPushed || document.hidden)) this.reloadQueues();
   }
 

@@ -1,7 +1,6 @@
 import chevronIcon from "icons/chevron-down.svg";
 import binIcon from "icons/inboxes.svg";
 import { api, useAction, usePolled } from "../../../../shared/api";
-import type { Workbin } from "../../../../shared/api/generated";
 import { useStore } from "../../../../shared/state";
 import { formatNumber } from "../../../../shared/text";
 import { Button, Icon, toastError, useCommands } from "../../../../shared/ui";
@@ -14,24 +13,30 @@ import { t } from "./texts";
 const binsPollMs = 120_000;
 const countsPollMs = 10_000;
 
-/** The workbins that have work for the agent. A centre without workbins is never asked for counts. */
-export function MyBins() {
-  const { data } = usePolled(readWorkbins, [], binsPollMs);
-  return data?.length ? <Counts bins={data} /> : null;
-}
-
-function Counts({ bins }: { bins: readonly Workbin[] }) {
+/** Polls only while the server pushes no workbins. A centre without workbins is never asked for counts. */
+function useFilledBins() {
   const desktop = useDesktop();
+  const pushed = useStore(desktop.agent.workbins);
+  const bins = usePolled(async (signal) => (pushed ? [] : readWorkbins(signal)), [!pushed], binsPollMs).data ?? [];
+  const needsCounts = bins.length > 0;
   const summary = usePolled(
-    (signal) => api.get("/workitems/summary", { query: { groupBy: "workbin" }, signal }),
-    [useStore(desktop.work).filter(({ segment, data }) => segment && data.item).length],
-    countsPollMs,
+    async (signal) =>
+      needsCounts ? api.get("/workitems/summary", { query: { groupBy: "workbin" }, signal }) : undefined,
+    [needsCounts, useStore(desktop.work).filter(({ segment, data }) => segment && data.item).length],
+    needsCounts ? countsPollMs : Infinity,
     { keepPrevious: true },
   );
-  const filled = bins.flatMap(({ id, name }) => {
-    const count = summary.data?.groups.workbin?.find((group) => group.id === id)?.takeable;
-    return count ? [{ id, name, count, label: t("takeNextFrom", { name }) }] : [];
+  const polled = bins.flatMap(({ id, name }) => {
+    const takeable = summary.data?.groups.workbin?.find((group) => group.id === id)?.takeable;
+    return takeable ? [{ id, name, takeable }] : [];
   });
+  return pushed ?? polled;
+}
+
+/** The workbins that have work for the agent. */
+export function MyBins() {
+  const desktop = useDesktop();
+  const filled = useFilledBins().map((bin) => ({ ...bin, label: t("takeNextFrom", { name: bin.name }) }));
   const take = useAction((workbin: string) =>
     openRequested(
       desktop,
@@ -57,10 +62,10 @@ function Counts({ bins }: { bins: readonly Workbin[] }) {
         <Icon icon={chevronIcon} size={10} />
       </summary>
       <ul aria-label={t("myBins")}>
-        {filled.map(({ id, name, count, label }) => (
+        {filled.map(({ id, name, takeable, label }) => (
           <li key={id}>
             <span className="truncate">{name}</span>
-            <span className="muted">{formatNumber(count)}</span>
+            <span className="muted">{formatNumber(takeable)}</span>
             <Button size="small" aria-label={label} busy={take.busy} onClick={() => take.run(id)}>
               {t("takeNext")}
             </Button>
