@@ -24,6 +24,9 @@ actor DialLoop {
     /// The calls at the start of this round, and those that it has placed.
     private var current: [CampaignCall] = []
     private var rosters: [String: Roster] = [:]
+    /// Of the queues that the last round or this one has used.
+    private var readings: [String: MemberReading] = [:]
+    private var agentsInPreview: [String] = []
     private var exclusionLimit = exclusionLimits.earlier
     private var roundStart = ContinuousClock.now
     /// The agents whom an earlier campaign of this round uses or waits for.
@@ -57,8 +60,25 @@ actor DialLoop {
 
     func roster(_ queue: String) async throws -> Roster {
         if let known = rosters[queue] { return known }
-        let roster = try await Roster(of: queue, calls)
-        rosters[queue] = roster
+        var reading = readings[queue] ?? MemberReading(of: queue)
+        try await reading.update(including: agentsInPreview, calls)
+        return store(reading)
+    }
+
+    /// Confirms a roster only if the campaign has a contact to call.
+    private func roster(_ queue: String, for plan: CampaignPlan) async throws -> Roster {
+        let roster = try await roster(queue)
+        guard !roster.isConfirmed, var reading = readings[queue],
+            try await ledger.nextMaker(of: plan, agents: roster.staff.map(\.id)) != nil
+        else { return roster }
+        try await reading.confirm(calls)
+        return store(reading)
+    }
+
+    private func store(_ reading: MemberReading) -> Roster {
+        let roster = Roster(reading, calls)
+        readings[reading.queue] = reading
+        rosters[reading.queue] = roster
         return roster
     }
 
@@ -75,6 +95,7 @@ actor DialLoop {
     /// Calls are read before agents, so that a call that connects meanwhile counts twice, not never.
     private func round() async throws -> Bool {
         current = await calls.line.calls()
+        readings = readings.filter { rosters[$0.key] != nil }
         rosters = [:]
         taken = []
         roundStart = .now
@@ -87,6 +108,7 @@ actor DialLoop {
         guard calls.services.nodeClocks.allowsCampaignCalls else { return false }
 
         let open = try await AttemptStore(calls.services.database).openCalls(calls.services)
+        agentsInPreview = open.filter { $0.isPreview && !$0.placed }.compactMap(\.agent)
         for attempt in open where noted[attempt.id] == nil && !calls.line.hasCall(for: attempt.id) {
             await reporting { try await follow(attempt) }
         }
@@ -124,7 +146,7 @@ actor DialLoop {
             _ = try await place(min(lines, 100), of: plan, roster: nil)
             return
         }
-        let roster = try await roster(queue)
+        let roster = try await roster(queue, for: plan)
         let waiting = own.filter(\.isUnassigned)
         for call in waiting where roster.staff.isEmpty && now > call.startedAt + Self.shortestRing {
             await calls.line.cancel(call.attempt)
@@ -136,7 +158,7 @@ actor DialLoop {
         var free = roster.free.filter { !taken.contains($0) }.sorted {
             (previewedAt[$0] ?? .distantPast, $0) < (previewedAt[$1] ?? .distantPast, $1)
         }
-        var maker = try await ledger.nextMaker(of: plan, agents: free)
+        var maker = roster.isConfirmed ? try await ledger.nextMaker(of: plan, agents: free) : nil
         while case .preview(let agent) = maker, free.count > promised + waiting.count,
             try await startPreview(of: plan, for: agent)
         {

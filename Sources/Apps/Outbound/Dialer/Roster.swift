@@ -8,9 +8,12 @@ struct Roster {
     /// Those on queue who have a phone, and those who have none.
     let staff: [AgentActivity]
     let withoutPhone: [AgentActivity]
+    /// Whether calls may be placed for ``free``.
+    let isConfirmed: Bool
 
-    init(of queue: String, _ calls: CampaignCalls) async throws {
-        members = try await calls.cluster.agentActivity(queue: queue).items
+    init(_ reading: MemberReading, _ calls: CampaignCalls) {
+        members = reading.members
+        isConfirmed = reading.isConfirmed
         let onQueue = members.filter(\.takesOffers)
         staff = onQueue.filter { calls.line.hasPhone($0.id) }
         withoutPhone = onQueue.filter { !calls.line.hasPhone($0.id) }

@@ -232,3 +232,23 @@ def test_an_answered_call_passes_over_more_than_a_hundred_agents_without_a_phone
 
     [conversation] = centre.conversations(dialer.queue, 1)
     assert until(lambda: centre.offers_made(conversation), "an offer")[0][0] == ann.id
+
+
+def test_a_large_queue_is_followed_as_its_agents_join_and_become_free(dialer, centre):
+    ids = [centre.id(f"Absent {number}") for number in range(101)]
+    entries = [{"kind": "agents", "id": id, "document": {"name": id, "division": centre.division}} for id in ids]
+    assert centre.admin.post("/configuration/apply", {"entries": entries})["applied"]
+    centre.admin.put(f"/queues/{dialer.queue}/members", {"items": [{"agent": id} for id in ids]})
+    numbers = dialer.numbers(2, 200)
+    campaign = dialer.campaign(numbers, "progressive").start()
+    dialer.wait_round()
+
+    dialer.agent("Ann")
+    first = dialer.call_to(numbers[0])
+    first.wait_connected().wait_hears({Tone.AGENT})
+    dialer.wait_round()
+    assert dialer.dialled() == numbers[:1]
+    first.hang_up()
+
+    dialer.talk(dialer.call_to(numbers[1]))
+    campaign.wait_results(live=2)
