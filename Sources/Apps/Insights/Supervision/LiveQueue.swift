@@ -19,7 +19,7 @@ struct LiveQueue: APIModel {
     }
 
     static let rules = [
-        "complete": FieldRule(note: "False above 5,000 open interactions: the load can then be higher than shown."),
+        "complete": FieldRule(note: "False above 5,000 waiting interactions: the load can then be higher than shown."),
         "agentsOnQueue": FieldRule(
             note: "Members who are on queue and responding. Can be absent until all nodes are upgraded."),
         "staffing": FieldRule(note: "The members by routing status or, off queue, by presence."),

@@ -32,7 +32,7 @@ enum ActivityRoutes {
         Route(
             method: "GET", template: "\(Route.base)/activity/interactions",
             summary: "List the interactions that wait or are with agents", roles: .everyReader,
-            query: [queueFilter, mediaFilter, stateFilter, .limit],
+            query: [queueFilter, mediaFilter, stateFilter, .ids(of: "queues"), .limit],
             answers: [
                 .init(
                     status: 200, note: "Oldest first; in rank order if they wait in the named queue.",
@@ -108,7 +108,8 @@ enum ActivityRoutes {
 
     private static func interactions(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let media = request.query["mediaType"].flatMap { MediaType(name: $0) }
-        let queues = try queues(request, try await services.centre())
+        let ids = request.ids
+        let queues = try queues(request, try await services.centre()).filter { ids?.contains($0.key.key) ?? true }
         let loads = try await StatisticsReport.each(Array(queues.keys)) { try await QueueLoad($0, media, services) }
             .map(\.1)
         let (isConnected, isRanked) = (request.query["state"] == "connected", request.query["queue"] != nil)

@@ -5,7 +5,9 @@ import Routing
 /// The open interactions of a queue, without consults and scheduled callbacks.
 struct QueueLoad: Sendable {
     private static let pageSize: UInt32 = 500
-    private static let pageLimit = 10
+    private static let pageLimit = 100
+    /// Reading stops after this many interactions that are not connected.
+    private static let backlogLimit = 5_000
 
     /// The interactions that wait or ring. The first 500 of the waiting list have their position.
     let unanswered: [QueuedTicketView]
@@ -19,9 +21,11 @@ struct QueueLoad: Sendable {
         let queue = services.system.queue(id)
         var tickets: [Ticket: QueuedTicketView] = [:]
         var next: ConversationID?
-        for page in 0..<Self.pageLimit where page == 0 || next != nil {
+        var backlog = 0
+        for page in 0..<Self.pageLimit where page == 0 || next != nil && backlog < Self.backlogLimit {
             let read = try await queue.tickets(after: next, limit: Self.pageSize)
             for view in read.tickets { tickets[view.ticket] = view }
+            backlog += read.tickets.count { $0.state != .connected }
             next = read.next
         }
         var listLength = 0

@@ -100,6 +100,9 @@ def test_a_queue_longer_than_a_page_is_counted_and_ranked(centre, sue, enqueue):
     page = sue.api.get("/activity/interactions", queue=queue, limit=3)
     assert (page["total"], [item["position"] for item in page["items"]]) == (601, [1, 2, 3])
     assert listed(sue, queue=queue, mediaType="chat") == [oldest]
+    other = centre.queue("Other")
+    alone = enqueue(other)
+    until_equal(lambda: listed(sue, ids=f"{other},unknown"), [alone])
 
 
 def test_agents_are_selected_before_the_limit_and_listed_with_their_present_work(centre, sue):

@@ -11,6 +11,8 @@ import { attributesOf, customerOf, nameIn } from "./model";
 import { t } from "./texts";
 
 const rowLimit = 100;
+/** Only the queues that have such interactions are read, unless their ids are longer than this. */
+const idsLimit = 4000;
 
 /** The waiting list, or the interactions that are with agents. */
 export function InteractionsView({ state, board }: { state: "waiting" | "connected"; board: Wallboard }) {
@@ -18,13 +20,17 @@ export function InteractionsView({ state, board }: { state: "waiting" | "connect
   const [selected] = useQueryParameter("conversation");
   const query = { state, queue, mediaType, limit: rowLimit };
   const [names] = useState(() => new Map<string, string>());
+  const ids = board.queues.flatMap((each) => (each[state] > 0 || !each.complete ? each.id : [])).join(",");
   const result = usePolled(
     async (signal) => {
-      const list = await api.get("/activity/interactions", { query, signal });
+      if (!ids && !queue) return { items: [], total: 0 };
+      const list = await withNewParameters(queue || ids.length > idsLimit ? {} : { ids }, (added) =>
+        api.get("/activity/interactions", { query: { ...query, ...added }, signal }),
+      );
       await addOwnerNames(names, list.items, signal);
       return list;
     },
-    [query],
+    [query, !ids && !queue],
   );
   const columns: Column<Conversation>[] = [
     { header: t("customer"), wide: true, cell: (row) => <Customer row={row} isSelected={row.id === selected} /> },

@@ -39,7 +39,7 @@ export const t = defineTexts({
   "breach.critical": "Critical",
   above: "above {limit}",
   below: "below {limit}",
-  incomplete: "Over 5,000 interactions are open. The load can be higher than shown.",
+  incomplete: "Over 5,000 interactions are waiting. The load can be higher than shown.",
   noQueues: "No queues to show",
   noQueuesHint: "Clear the filters, or ask an administrator to create a queue in your division.",
   noMembers: "No members",
