@@ -13,7 +13,7 @@ package enum QueueAssignments: String {
         let document: String
     }
 
-    package static let rule = FieldRule(.identifier, standard: [], count: 0...100, unique: "", references: "queues")
+    package static let rule = FieldRule(.identifier, standard: [], count: 0...1_000, unique: "", references: "queues")
 
     package static func problems(
         of queues: [String], in division: String?, _ services: Services

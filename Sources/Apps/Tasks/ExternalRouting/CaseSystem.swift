@@ -18,7 +18,7 @@ struct CaseSystem: ConfigurationKind {
         let enabled: Bool
     }
 
-    struct CaseSystemAgent: APIModel {
+    struct CaseSystemAgent: APIModel, Hashable {
         static let rules = [
             "external": FieldRule(.text(1...200), title: "User in the case system"),
             "agent": FieldRule(.identifier, title: "Agent in Tandem", references: "agents"),
@@ -27,7 +27,7 @@ struct CaseSystem: ConfigurationKind {
         let agent: String
     }
 
-    struct CaseSystemPresence: APIModel {
+    struct CaseSystemPresence: APIModel, Equatable {
         static let rules = [
             "external": FieldRule(.text(1...200), title: "Presence in the case system"),
             "status": FieldRule(title: "Status in Tandem"),
@@ -53,8 +53,8 @@ struct CaseSystem: ConfigurationKind {
             .text(1...200), title: "Signing secret",
             note: "Required for a new case system, and never shown again. Leave it out to keep the current one.",
             widget: .signingSecret, isSecret: true),
-        "queues": FieldRule(standard: [], count: 0...200, unique: "external"),
-        "agents": FieldRule(standard: [], count: 0...2_000, unique: "external"),
+        "queues": FieldRule(standard: [], count: 0...1_000, unique: "external"),
+        "agents": FieldRule(standard: [], count: 0...20_000, unique: "external"),
         "presences": FieldRule(standard: .list(standardPresences), count: 1...50),
         "worktype": FieldRule(
             .identifier, note: "Gives cases its statuses, attributes and SLA.", references: "worktypes"),
@@ -64,6 +64,9 @@ struct CaseSystem: ConfigurationKind {
             .integer(1...300), note: "An assignment that is not delivered in this time returns to its queue.",
             standard: 10),
     ]
+    static let byteLimit = 4 << 20
+    /// More agents than this are checked against the list of all.
+    private static let singleCheckLimit = 50
     private static let standardPresences: [JSONValue] = zip(
         ["Available", "Busy", "Away", "Offline"], ["onQueue", "busy", "away", "offline"]
     ).map { ["external": .text($0), "status": .text($1)] }
@@ -92,20 +95,33 @@ struct CaseSystem: ConfigurationKind {
         }
         var references: [(String, String, String)] = worktype.map { [("/worktype", "worktype", $0)] } ?? []
         for (index, row) in queues.enumerated() { references.append(("/queues/\(index)/queue", "queue", row.queue)) }
+        let cluster = services.cluster.client(forChannel: SystemLink.channel)
+        let known = agents.count > Self.singleCheckLimit ? try await coveredAgents(in: cluster) : []
         var mapped: Set<String> = []
         for (index, row) in agents.enumerated() {
             let pointer = "/agents/\(index)/agent"
-            references.append((pointer, "agent", row.agent))
+            if !known.contains(row.agent) { references.append((pointer, "agent", row.agent)) }
             if !mapped.insert(row.agent).inserted { problems.append(FieldProblem(pointer, "is mapped twice")) }
         }
-        let cluster = services.cluster.client(forChannel: SystemLink.channel)
-        for (pointer, kind, id) in references {
+        for (pointer, kind, id) in references where problems.count < Schema.problemLimit {
             let found: DocumentScope? = try await cluster.referencedDocument("\(kind)s", id)
             if let found, found.division.map(covers) ?? true { continue }
             let scope = division.map { " in the division \($0)" } ?? ""
             problems.append(FieldProblem(pointer, "there is no \(kind) \"\(id)\"\(scope)"))
         }
         return problems
+    }
+
+    /// Returns the agents of the division, without those that the current batch changes.
+    private func coveredAgents(in cluster: TandemClient) async throws -> Set<String> {
+        var ids: Set<String> = []
+        var cursor: String?
+        repeat {
+            let page = try await cluster.agents(after: cursor)
+            ids.formUnion(page.items.filter { $0.division.map(covers) ?? true }.map(\.id))
+            cursor = page.nextCursor
+        } while cursor != nil
+        return ids.subtracting(cluster.plannedChanges.filter { $0.kind == "agents" }.map(\.id))
     }
 
     static func didChange(
@@ -116,13 +132,17 @@ struct CaseSystem: ConfigurationKind {
         let link = SystemLink(id: id, system: new, services: services)
         let agents = new.agents.map(\.agent)
         try await transaction.query("INSERT INTO case_systems VALUES (\(id)) ON CONFLICT DO NOTHING")
-        try await transaction.query("DELETE FROM case_agents WHERE system = \(id) AND agent <> ALL(\(agents))")
         try await transaction.query(
-            "INSERT INTO case_agents SELECT \(id), unnest(\(agents)::text[]) ON CONFLICT DO NOTHING")
+            "DELETE FROM case_agents WHERE system = \(id) AND agent NOT IN (SELECT unnest(\(agents)::text[]))")
+        let added: [String] = try await transaction.query(
+            "INSERT INTO case_agents SELECT \(id), unnest(\(agents)::text[]) ON CONFLICT DO NOTHING RETURNING agent"
+        ).map { try $0.get("agent") }
         try await PresenceTracker.resolveAlert(link, in: transaction)
         try await CallbackOutbox(link: link).retryNow(in: transaction)
+        let same = old?.presences == new.presences && old?.division == new.division ? old?.agents ?? [] : []
+        let changed = added + Set(new.agents).subtracting(same).map(\.agent)
         // The delay lets every instance drop the old document from its cache.
-        try await SystemJob.presence.schedule(agents.map { "\(id)/\($0)" }, after: 1, services, in: transaction)
+        try await SystemJob.presence.schedule(changed.map { "\(id)/\($0)" }, after: 1, services, in: transaction)
         // Offers that ring get the new retry time and agent map.
         let ringing: [String] = try await transaction.query(
             "SELECT system || '/' || number AS key FROM case_requests WHERE system = \(id) AND state = 'alerting'"

@@ -15,10 +15,7 @@ enum SystemJob: String, CaseIterable {
     func schedule(
         _ keys: [String], after delay: TimeInterval = 0, _ services: Services, in transaction: any SQLExecutor
     ) async throws {
-        // Sorted, so that concurrent transactions cannot deadlock.
-        for key in keys.sorted() {
-            try await services.jobs.schedule(rawValue, key: key, at: services.now + delay, in: transaction)
-        }
+        try await services.jobs.schedule(rawValue, keys: keys, at: services.now + delay, in: transaction)
         guard delay == 0, !keys.isEmpty else { return }
         try await services.hub.publish(JobKind.dueSignal(rawValue), onCommitOf: transaction)
     }

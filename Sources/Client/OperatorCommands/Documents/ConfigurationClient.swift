@@ -5,7 +5,7 @@ import JSONDocuments
 /// The routes of both planes that list kinds, export documents and apply batches.
 struct ConfigurationClient: Sendable {
     private static let timeout = Duration.seconds(60)
-    private static let importTimeout = Duration.seconds(1_800)
+    private static let importTimeout = Duration.seconds(7_200)
     private static let pageLimit = 2_000
 
     private let api: APIClient

@@ -204,8 +204,10 @@ struct ApplyPlan {
     private var sideEffects: [EntryResult] {
         let named = Set(batch.entries.map(\.name))
         var results: [EntryResult] = []
-        for kind in [ConfigurationRoutes.groups, .members] {
-            for id in kind.ids(before) where !named.contains("\(kind.plural)/\(id)") {
+        let groups = before.groups.filter { $0.value != after.groups[$0.key] }.map(\.key)
+        let queues = before.members.filter { !$0.value.document.isEmpty && $0.value != after.members[$0.key] }
+        for (kind, ids) in [(ConfigurationRoutes.groups, groups), (.members, queues.map(\.key.key))] {
+            for id in ids.sorted() where !named.contains("\(kind.plural)/\(id)") {
                 let (old, new) = (kind.document(id, in: before), kind.document(id, in: after))
                 results.append(EntryResult(kind: kind.plural, id: id, before: old?.view, after: new?.view))
             }

@@ -39,14 +39,14 @@ extension Schema {
         ])
 
     static let memberList = Schema.object(
-        "QueueMemberListInput", [.required("items", .list(member, 0...5_000, unique: "agent"))])
+        "QueueMemberListInput", [.required("items", .list(member, 0...QueueSettings.memberLimit, unique: "agent"))])
 
     /// Accepts two shapes: that of the response, and the bare list.
     static let members = Schema.named(
         "QueueMembersInput",
         .either([
             memberList,
-            .list(member, 0...5_000, unique: "agent"),
+            .list(member, 0...QueueSettings.memberLimit, unique: "agent"),
         ]))
 
     static let agent = AgentSettings.json.input(

@@ -32,7 +32,7 @@ struct PeopleImporter: Importer {
     let fields = (StaffSheet.fields + [active]).map {
         ImportField($0, label: labels[$0.id] ?? $0.id.capitalized, isRepeatable: lists.contains($0.id))
     }
-    let policy = ImportPolicy(limits: TableLimits(bytes: 8 << 20, rows: 5_000))
+    let policy = ImportPolicy(limits: TableLimits(bytes: 8 << 20, rows: 20_000))
     private let catalogue: StaffCatalogue
     private let standardRole: String
     private let standardDivision: String?

@@ -113,7 +113,7 @@ struct SCIMRoutes: Sendable {
         let bytes = try await call.bytes(limit: Self.bodyLimit)
         let json: JSONValue
         do {
-            json = try JSONParser.parse(bytes)
+            json = try JSONParser.parse(bytes, valueLimit: JSONParser.valueLimit(forBytes: Self.bodyLimit))
         } catch {
             throw SCIMError(.invalidSyntax, "The body is not valid JSON: \(error).")
         }

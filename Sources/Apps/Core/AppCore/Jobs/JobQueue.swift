@@ -49,10 +49,21 @@ package struct JobQueue: Sendable {
         _ kind: String, key: String, at time: Date, conversation: String? = nil,
         in transaction: (any SQLExecutor)? = nil
     ) async throws {
+        try await insert("VALUES (\(kind), \(key), \(conversation), \(time), \(Trace.current?.id))", in: transaction)
+    }
+
+    /// Does the same for many keys in one statement. It sorts them, so that concurrent calls cannot deadlock.
+    package func schedule(_ kind: String, keys: [String], at time: Date, in transaction: any SQLExecutor) async throws {
+        guard !keys.isEmpty else { return }
+        try await insert(
+            "SELECT \(kind), unnest(\(Set(keys).sorted())::text[]), NULL, \(time), \(Trace.current?.id)",
+            in: transaction)
+    }
+
+    private func insert(_ rows: SQL, in transaction: (any SQLExecutor)?) async throws {
         try await (transaction ?? database).query(
             """
-            INSERT INTO jobs (kind, key, conversation, run_at, trace_id)
-            VALUES (\(kind), \(key), \(conversation), \(time), \(Trace.current?.id))
+            INSERT INTO jobs (kind, key, conversation, run_at, trace_id) \(sql: rows)
             ON CONFLICT (kind, key) WHERE state = 'pending'
             DO UPDATE SET run_at = least(jobs.run_at, excluded.run_at), revision = jobs.revision + 1,
                 trace_id = coalesce(excluded.trace_id, jobs.trace_id)

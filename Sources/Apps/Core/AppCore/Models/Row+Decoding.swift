@@ -104,7 +104,9 @@ private struct RowDecoder: Decoder {
             return value
         }
         // The parser keeps the order of members, which a decoder would lose.
-        if plain == JSONValue.self, let value = try JSONParser.parse(Array(text.utf8)) as? Value { return value }
+        if plain == JSONValue.self, let value = try JSONParser.parse(Array(text.utf8), valueLimit: .max) as? Value {
+            return value
+        }
         return try TandemJSON.decode(from: Array(text.utf8))
     }
 

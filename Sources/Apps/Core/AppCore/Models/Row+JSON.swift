@@ -10,6 +10,6 @@ extension Row {
 
     /// Parses a column of type `json` or `jsonb`.
     package func document(_ column: String) throws -> JSONValue {
-        try JSONParser.parse(Array(get(column, as: String.self).utf8))
+        try JSONParser.parse(Array(get(column, as: String.self).utf8), valueLimit: .max)
     }
 }

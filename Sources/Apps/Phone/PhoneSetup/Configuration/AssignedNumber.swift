@@ -93,6 +93,6 @@ package struct AssignedNumber: ConfigurationKind {
     ) async throws {
         guard let new, new.number != old?.number else { return }
         try await requireUnique(
-            id, at: "/number", limit: 10_000, services, in: transaction, isStoredField: true, by: \.number)
+            id, at: "/number", limit: 40_000, services, in: transaction, isStoredField: true, by: \.number)
     }
 }

@@ -37,7 +37,7 @@ package struct DeskPhone: ConfigurationKind {
         guard let new else { return }
         guard new.password != nil else { throw Problem.invalid("/password", "is required") }
         try await requireUnique(
-            id, at: "/user", limit: 10_000, services, in: transaction, isStoredField: true, by: \.user)
+            id, at: "/user", limit: 20_000, services, in: transaction, isStoredField: true, by: \.user)
         let trunks = try await ConfigurationStore<Trunk>(services).documents(in: transaction)
         guard !trunks.contains(where: { $0.document.endpoint($0.id) == id }) else {
             throw Problem.conflict("The id \"\(id)\" is already the user name of a trunk.")

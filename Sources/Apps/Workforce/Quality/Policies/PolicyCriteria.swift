@@ -42,6 +42,6 @@ struct PolicyCriteria: APIModel {
     }
 
     private static func ids(_ kind: String) -> FieldRule {
-        FieldRule(.identifier, standard: [], count: 0...100, unique: "", references: kind)
+        FieldRule(.identifier, standard: [], count: 0...1_000, unique: "", references: kind)
     }
 }

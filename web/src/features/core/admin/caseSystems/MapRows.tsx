@@ -11,12 +11,14 @@ import { itemsOf } from "../kinds/schema";
 import { t } from "./texts";
 
 /** Each row has a menu of all agents or queues, so a long map is searched instead of drawn. */
-const shownRows = 25;
+const [fewestRows, mostRows, mostOptions] = [3, 25, 50_000];
 
 /** The rows of a map between the case system's names and Tandem's. */
 export function MapRows({ form, field }: { form: DocumentForm; field: string }) {
   const ref = useRef<HTMLDivElement>(null);
-  const { errors } = useContext(FormContext);
+  const { errors, references } = useContext(FormContext);
+  const fitting = Math.floor(mostOptions / (references[field]?.length || 1));
+  const shownRows = Math.max(fewestRows, Math.min(mostRows, fitting));
   const [search, setSearch] = useState("");
   const [focused, setFocused] = useState<number>();
   const schema = itemsOf(form.schema.properties?.[field] ?? {});
