@@ -26,7 +26,7 @@ public struct CentreChange: Sendable, Equatable, WireValue {
         case worktype(String, Worktype?)
         /// Since format 24.
         case workbin(String, Workbin?)
-        /// Only the configuration entity writes it, and only once for an id. Since format 25.
+        /// Written only once for an id, and never by a client. Since format 25.
         case placement(EntityID, EntityPlacement)
     }
 
@@ -217,6 +217,8 @@ public enum CentreCommand: EntityCommand, Equatable {
     /// Returns the shard of a queue or agent. For an unused id it replies `unknown`, or with `pins` assigns the shard
     /// of the hash. Since format 25.
     case locate(EntityID, pins: Bool)
+    /// Stores the placements of those ids that have no shard yet. Since format 25.
+    case place([CentreChange.What])
 
     /// Returns the command that writes a document, with its author if the cluster's format can carry one.
     public static func put(
@@ -270,6 +272,10 @@ public enum CentreCommand: EntityCommand, Equatable {
             writer.write(UInt8(8))
             writer.write(entity)
             writer.write(pins)
+        case .place(let placements):
+            writer.require(.v25)
+            writer.write(UInt8(9))
+            writer.write(placements)
         }
     }
 
@@ -283,6 +289,7 @@ public enum CentreCommand: EntityCommand, Equatable {
         case 6: self = .batch(try reader.readList(limit: CentreState.batchLimit), try reader.read())
         case 7: self = .reviewRuleData(try reader.readString(), stored: try reader.readInstant())
         case 8: self = .locate(try reader.read(), pins: try reader.readFlag())
+        case 9: self = .place(try reader.readList(limit: CentreState.batchLimit))
         case let tag: throw .unknownTag("centre command", Int(tag))
         }
     }

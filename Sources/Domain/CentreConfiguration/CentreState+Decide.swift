@@ -11,6 +11,7 @@ extension CentreState {
         case .changes(let since): Decision(changes(since: since))
         case .reviewRuleData(let key, let stored): reviewRuleData(key, stored: stored)
         case .locate(let entity, let pins): locate(entity, pins: pins, in: context)
+        case .place(let placements): place(placements, in: context)
         case .due, .recovered: Decision(.done)
         }
     }

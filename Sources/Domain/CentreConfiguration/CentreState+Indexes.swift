@@ -1,3 +1,5 @@
+internal import Primitives
+
 /// Look-ups that need no scan of the documents.
 extension CentreState {
     /// Derived from the documents, and never encoded.
@@ -6,7 +8,7 @@ extension CentreState {
         var groupsOfAgent = ReverseIndex<AgentID, String>()
         var queuesOfGroup = ReverseIndex<String, QueueID>()
         var agentsOfSubject = ReverseIndex<String, AgentID>()
-        var placementGroups: [String: PlacementGroup] = [:]
+        var placementGroups: [String: [ShardID: PlacementGroup]] = [:]
     }
 
     /// The queues of which an agent is a member, in order of their ids.

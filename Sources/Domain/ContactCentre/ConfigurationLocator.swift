@@ -20,4 +20,16 @@ public struct ConfigurationLocator: EntityLocator {
             }
         }
     }
+
+    public func pin(
+        _ entities: [EntityID], to shard: ShardID, from node: ClusterNode, complete: @escaping @Sendable (Bool) -> Void
+    ) {
+        guard !entities.isEmpty else { return complete(true) }
+        let placement = EntityPlacement(shard: shard, group: nil)
+        let command = CentreCommand.place(entities.prefix(CentreState.batchLimit).map { .placement($0, placement) })
+        node.submit(command, to: CentreState.id) { [weak node] result in
+            guard let node, case .success = result else { return complete(false) }
+            pin(Array(entities.dropFirst(CentreState.batchLimit)), to: shard, from: node, complete: complete)
+        }
+    }
 }

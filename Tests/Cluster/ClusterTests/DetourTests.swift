@@ -8,6 +8,7 @@ import Testing
     /// Fails for every entity until the test gives it a shard.
     private final class Locator: EntityLocator {
         let shards = Mutex<[EntityID: ShardID]>([:])
+        let pinned = Mutex<[EntityID: ShardID]>([:])
 
         func locate(
             _ entity: EntityID, pins: Bool, from node: ClusterNode, timeout: TimeSpan,
@@ -18,6 +19,14 @@ import Testing
             }
             complete(.success(shard))
         }
+
+        func pin(
+            _ entities: [EntityID], to shard: ShardID, from node: ClusterNode,
+            complete: @escaping @Sendable (Bool) -> Void
+        ) {
+            pinned.withLock { for entity in entities { $0[entity] = shard } }
+            complete(true)
+        }
     }
 
     private struct Pair {
@@ -27,7 +36,7 @@ import Testing
         let source: EntityID
         let target: EntityID
         let home = ShardID(1)
-        private let locator: Locator
+        let locator: Locator
 
         init(bound: Int = 256) {
             let locator = Locator()
@@ -99,6 +108,34 @@ import Testing
         pair.reveal()
         pair.cluster.call(.add(2), pair.target)
         #expect(pair.taken() == [pair.home: [2]])
+    }
+
+    @Test func `restarted nodes find each other's entities without the locator, and report them to it`() {
+        let pair = Pair()
+        pair.reveal()
+        pair.cluster.call(.add(9), pair.source)
+        pair.send([1])
+        #expect(pair.taken() == [pair.home: [1]])
+        for node in [pair.n1, pair.n2] { pair.cluster.crash(node) }
+        pair.locator.shards.withLock { $0 = [:] }
+        for node in [pair.n1, pair.n2] { pair.cluster.start(node) }
+        pair.cluster.settleAfterLosses()
+        pair.send([2])
+        #expect(pair.taken() == [pair.home: [1, 2]])
+        let pinned = pair.locator.pinned.withLock { $0 }
+        #expect(pinned[pair.target] == pair.home)
+    }
+
+    @Test(arguments: [256, 0]) func `a target that cannot be located blocks no other`(bound: Int) {
+        let pair = Pair(bound: bound)
+        for number: UInt64 in [1, 2] {
+            pair.send([number])
+            pair.cluster.call(.passOn(to: pair.source.key, [number + 6]), pair.source)
+        }
+        #expect(pair.taken().isEmpty)
+        #expect(pair.cluster.committed(pair.source)?.taken == [7, 8])
+        pair.reveal()
+        #expect(pair.taken() == [pair.home: [1, 2]])
     }
 
     @Test func `a soft message reaches a target that must be located first`() {

@@ -157,6 +157,8 @@ extension GoldenBytes {
           07016b0000ceeeb5400600
         centre command locate
           080303616e6e01
+        centre command place
+          0901110303616e6e0500000001016e
         centre reply done
           00
         centre reply stored

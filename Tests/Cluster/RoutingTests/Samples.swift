@@ -374,6 +374,7 @@ enum Samples {
         + [
             CentreCommand.batch([CentreChange(version: 3, what: .skill("s", nil))], .init(subject: "a", node: "n")),
             CentreCommand.reviewRuleData("k", stored: time), CentreCommand.locate(ann.entity, pins: true),
+            CentreCommand.place(placements),
         ]
     static let centreReplies: [CentreReply] = [
         .done, .stored(version: 7, created: true), .removed, .unknown, .versionMismatch(current: 7),

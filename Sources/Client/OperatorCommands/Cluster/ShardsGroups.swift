@@ -4,7 +4,7 @@ internal import JSONDocuments
 /// `tandemctl shards groups`.
 struct ShardsGroups: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "groups", abstract: "List the divisions whose queues and agents share a shard.")
+        commandName: "groups", abstract: "List the groups of queues and agents that share a shard.")
 
     @OptionGroup var output: OutputOptions
     @OptionGroup var options: ServerOptions

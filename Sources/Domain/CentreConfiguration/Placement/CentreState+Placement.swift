@@ -1,9 +1,11 @@
 public import Primitives
 
-/// Decides the shards of queues and agents (docs/decisions/0078-placement-groups.md).
+/// Stores the shards of queues and agents (docs/decisions/0078-placement-groups.md).
 extension CentreState {
-    /// The placement groups by division.
-    public var placementGroups: [String: PlacementGroup] { indexes.placementGroups }
+    /// The placement groups that have members, in order of division and shard.
+    public var placementGroups: [PlacementGroup] {
+        indexes.placementGroups.values.flatMap(\.values).sorted { ($0.division, $0.shard) < ($1.division, $1.shard) }
+    }
 
     /// Returns the shard of a queue or agent, or nil if its id is unused. Any other result is permanent.
     public func shard(of entity: EntityID, among count: UInt32) -> ShardID? {
@@ -13,34 +15,25 @@ extension CentreState {
 
     /// Applies and returns the placement that must precede a change, if the change adds an unused id to a group.
     mutating func place(_ what: CentreChange.What, version: UInt64, in context: DecisionContext) -> [CentreChange] {
-        let limit = context.directory.groupAgents
-        guard context.format >= .v25, limit > 0, let entity = what.placedEntity, let division = what.placedDivision,
-            shard(of: entity, among: context.shardCount) == nil
+        let (directory, count) = (context.directory, context.shardCount)
+        guard context.format >= .v25, directory.groupAgents > 0, let entity = what.placedEntity,
+            let division = what.placedDivision, shard(of: entity, among: count) == nil,
+            let home = PlacementPlanner(self, directory: directory, shardCount: count).shard(for: entity, in: division)
         else { return [] }
-        let group = placementGroups[division] ?? PlacementGroup(shard: shardForGroup(division, in: context))
-        guard entity.kind == .agent ? group.agents < limit : group.queues < PlacementGroup.queueLimit else { return [] }
-        let placement = EntityPlacement(shard: group.shard, group: division)
+        let placement = EntityPlacement(shard: home, group: division)
         let change = CentreChange(version: version, what: .placement(entity, placement))
         apply(change, at: context.now)
         return [change]
     }
 
-    /// Prefers a shard without a group, then the node with the fewest members of groups, then such a shard.
-    private func shardForGroup(_ division: String, in context: DecisionContext) -> ShardID {
-        let leaders = context.directory.leaders
-        var ofShard = [Int](repeating: 0, count: leaders.count)
-        var ofNode: [NodeID?: Int] = [:]
-        for group in placementGroups.values where group.shard.number < leaders.count {
-            let number = Int(group.shard.number)
-            let load = 1 + group.queues + group.agents
-            ofShard[number] += load
-            ofNode[leaders[number], default: 0] += load
+    func place(_ placements: [CentreChange.What], in context: DecisionContext) -> Decision<CentreState> {
+        var seen: Set<EntityID> = []
+        let new = placements.filter { what in
+            guard case .placement(let entity, let placement) = what, entity.kind.isPlaceable else { return false }
+            return placement.shard.number < context.shardCount && shard(of: entity, among: context.shardCount) == nil
+                && seen.insert(entity).inserted
         }
-        func rank(_ number: Int) -> (Int, Int, Int, UInt64) {
-            let tieBreak = StableHash.combine(StableHash.of(division), UInt64(number))
-            return (min(ofShard[number], 1), ofNode[leaders[number]] ?? 0, ofShard[number], tieBreak)
-        }
-        return ShardID(UInt32(leaders.indices.min { rank($0) < rank($1) } ?? 0))
+        return Decision(.done, events: new.map { CentreChange(version: nextVersion(at: context.now), what: $0) })
     }
 
     func locate(_ entity: EntityID, pins: Bool, in context: DecisionContext) -> Decision<CentreState> {
@@ -57,19 +50,16 @@ extension CentreState {
         let isCounted = exists(entity)
         countInGroup(entity, before: isCounted, after: false)
         placements.set(entity, to: Versioned(version: version, document: placement), version: version)
-        if let name = placement.group, placementGroups[name] == nil {
-            indexes.placementGroups[name] = PlacementGroup(shard: placement.shard)
-        }
         countInGroup(entity, before: false, after: isCounted)
     }
 
     mutating func countInGroup(_ entity: EntityID, before: Bool, after: Bool) {
-        guard before != after, let name = placements[entity]?.document.group else { return }
-        if entity.kind == .agent {
-            indexes.placementGroups[name]?.agents += after ? 1 : -1
-        } else {
-            indexes.placementGroups[name]?.queues += after ? 1 : -1
-        }
+        guard before != after, let placement = placements[entity]?.document, let name = placement.group else { return }
+        var groups = indexes.placementGroups[name] ?? [:]
+        var group = groups[placement.shard] ?? PlacementGroup(division: name, shard: placement.shard)
+        if entity.kind == .agent { group.agents += after ? 1 : -1 } else { group.queues += after ? 1 : -1 }
+        groups[placement.shard] = group.queues + group.agents > 0 ? group : nil
+        indexes.placementGroups[name] = groups.isEmpty ? nil : groups
     }
 
     private func exists(_ entity: EntityID) -> Bool {

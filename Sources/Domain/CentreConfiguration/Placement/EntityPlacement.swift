@@ -3,7 +3,7 @@ public import Primitives
 /// The permanent shard of a queue or agent. It outlives the entity's deletion, as the entity's state does.
 public struct EntityPlacement: Sendable, Equatable, WireValue {
     public let shard: ShardID
-    /// The division whose group the entity joined; nil if a message pinned it to the shard of its hash.
+    /// The division whose group the entity joined; nil if it joined none.
     public let group: String?
 
     public init(shard: ShardID, group: String?) {

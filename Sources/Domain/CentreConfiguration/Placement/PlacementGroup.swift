@@ -1,10 +1,8 @@
 public import Primitives
 
-/// The queues and agents that were created in one division and share a shard. The counts leave out deleted ones.
+/// The queues and agents of one division that were placed on one shard. The counts leave out deleted ones.
 public struct PlacementGroup: Sendable, Equatable {
-    /// The most queues in a group. The limit for agents is a setting of the node.
-    public static let queueLimit = 250
-
+    public let division: String
     public let shard: ShardID
     public internal(set) var queues = 0
     public internal(set) var agents = 0

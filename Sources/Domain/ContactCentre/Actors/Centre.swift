@@ -22,6 +22,11 @@ public distributed actor Centre: EntityActor {
         try await send(.batch(changes, author))
     }
 
+    /// Stores the placements of those ids that have no shard yet. Needs format 25.
+    public distributed func place(_ placements: [CentreChange.What]) async throws {
+        guard try await send(.place(placements)) == .done else { throw CallError.unexpectedReply }
+    }
+
     /// Returns a page of the changes after a version. `origin` changes if the configuration's log was lost.
     public distributed func changes(
         since version: UInt64

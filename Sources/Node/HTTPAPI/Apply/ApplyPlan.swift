@@ -55,6 +55,17 @@ struct ApplyPlan {
         if items.allSatisfy(\.errors.isEmpty) { divide(by: services.author(of: request)) }
     }
 
+    /// Places the new queues and agents. This precedes the commits, because the members may come in the last one.
+    func storePlacements() async throws {
+        let node = services.node
+        guard node.format >= .v25 else { return }
+        var planner = PlacementPlanner(after, directory: node.directory, shardCount: node.map.shardCount)
+        let placements = planner.place(commits.joined().compactMap(\.placedEntity), unlessIn: before)
+        for first in stride(from: 0, to: placements.count, by: CentreState.batchLimit) {
+            try await services.system.centre.place(Array(placements[first...].prefix(CentreState.batchLimit)))
+        }
+    }
+
     /// Rethrows an error that is not the client's.
     private static func mistakes(_ error: any Error) throws -> [FieldProblem] {
         let problem = Problem(any: error)

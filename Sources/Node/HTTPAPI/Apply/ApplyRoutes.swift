@@ -90,6 +90,7 @@ enum ApplyRoutes {
     private static func commit(_ plan: ApplyPlan, by request: APIRequest, _ services: APIServices) async throws -> Bool
     {
         try await plan.rules.storeDocuments()
+        try await plan.storePlacements()
         var (planned, current, written) = (plan.before, plan.before, 0)
         do {
             for commit in plan.commits {

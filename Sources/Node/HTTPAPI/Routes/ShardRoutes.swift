@@ -42,7 +42,7 @@ enum ShardRoutes {
             throw Problem.notFound("node '\(node.prefix(64))'")
         }
         let reports = await reports(services.node)
-        let groups = services.configurationCache.current.placementGroups.sorted { $0.key < $1.key }
+        let groups = services.configurationCache.current.placementGroups
         let items = try await selectedShards(request, services).compactMap { shard -> JSONValue? in
             let known = reports.filter { $0.value[shard] != nil }.mapValues { $0[shard] }
             let leader = known.values.compactMap(\.self).filter { $0.role == .leader }.max { $0.term < $1.term }
@@ -57,7 +57,7 @@ enum ShardRoutes {
                 "shard": .integer(Int64(shard.number)), "leader": led.map { .text($0.name) },
                 "term": newest.map { .integer(Int64(clamping: $0.term)) },
                 "movingTo": map.target(of: shard).map { .list($0.map { .text($0.name) }) },
-                "groups": .list(groups.filter { $0.value.shard == shard }.map { group($0.value, of: $0.key) }),
+                "groups": .list(groups.filter { $0.shard == shard }.map(group)),
                 "replicas": .list(
                     nodes.map { replica($0, votes: voters.contains($0), known[$0] ?? nil, leader) }),
             ])
@@ -84,8 +84,11 @@ enum ShardRoutes {
         return shards
     }
 
-    private static func group(_ group: PlacementGroup, of division: String) -> JSONValue {
-        ["division": .text(division), "queues": .integer(Int64(group.queues)), "agents": .integer(Int64(group.agents))]
+    private static func group(_ group: PlacementGroup) -> JSONValue {
+        [
+            "division": .text(group.division), "queues": .integer(Int64(group.queues)),
+            "agents": .integer(Int64(group.agents)),
+        ]
     }
 
     /// Returns the reports of the nodes that respond, by node and shard.

@@ -119,7 +119,7 @@ extension NodeConfiguration {
             ? nil : section.number("localMessages", in: 0...4_096, "messages within a shard that share a commit")
         let groupAgents =
             section.field("groupAgents") == nil
-            ? nil : section.number("groupAgents", in: 0...5_000, "agents of a division that share a shard")
+            ? nil : section.number("groupAgents", in: 0...5_000, "agents that are grouped on one shard")
         var conversationAge: TimeSpan?
         if section.field("conversationDays") != nil {
             let meaning = "days for which ended conversations are kept"

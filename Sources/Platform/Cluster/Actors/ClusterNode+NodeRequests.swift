@@ -97,6 +97,9 @@ extension ClusterNode {
                 respond(writer.bytes)
             }
         case .archiveFile(let shard, let part, let offset): read(shard, part, offset, respond)
+        case .directoryEntry(let entity):
+            if let shard = directory[entity] { writer.write(shard.number) }
+            respond(writer.bytes)
         case .map(let epoch):
             let map = map
             writer.write(map.epoch > epoch ? map : nil)

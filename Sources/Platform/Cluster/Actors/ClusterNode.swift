@@ -307,6 +307,7 @@ extension ClusterNode {
         case .notices(let index, let notices, let retained):
             let batch = EncodedBatch(shard: source, epoch: epoch, index: index, notices: notices)
             events.publish(batch, retained: retained) { peer, frame in _ = self.send(frame, to: peer, on: .bulk) }
+        case .register(let entities): register(entities, on: source)
         case .locate(let entity): locate(entity, for: source)
         case .archive(let part): keep(part, of: source)
         case .load(let entity, let location): load(entity, at: location, for: source)

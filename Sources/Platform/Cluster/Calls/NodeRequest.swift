@@ -35,6 +35,8 @@ enum NodeRequest: WireValue, Equatable {
     case heldMessages(method: UInt16)
     /// Whether the soft messages with these numbers have arrived: a ``SoftReceipt``. Format 25.
     case softReceipt(Range<UInt64>, sender: NodeID)
+    /// The number of the entity's shard, or no bytes if the node's directory lacks it. Format 25.
+    case directoryEntry(EntityID)
 
     func encode(into writer: inout ByteWriter) {
         switch self {
@@ -89,6 +91,10 @@ enum NodeRequest: WireValue, Equatable {
             writer.write(numbers.lowerBound)
             writer.write(numbers.upperBound)
             writer.write(sender.name)
+        case .directoryEntry(let entity):
+            writer.require(.v25)
+            writer.write(UInt8(41))
+            writer.write(entity)
         }
     }
 
@@ -115,6 +121,7 @@ enum NodeRequest: WireValue, Equatable {
         case 40:
             let (first, end) = (try reader.read(UInt64.self), try reader.read(UInt64.self))
             self = .softReceipt(first..<max(first, end), sender: NodeID(try reader.readString()))
+        case 41: self = .directoryEntry(try reader.read())
         case let tag: throw .unknownTag("question to a node", Int(tag))
         }
     }

@@ -2,8 +2,6 @@ public import Primitives
 
 /// Finds the shard of an entity (docs/decisions/0078-placement-groups.md).
 extension ClusterNode {
-    private static let locateTimeout = TimeSpan.seconds(2)
-
     public var directory: EntityDirectory { sharedDirectory.current }
 
     /// Returns nil for a queue or agent that this node has yet to locate. It knows all in its cached configuration.
@@ -18,10 +16,12 @@ extension ClusterNode {
     public func locate(_ entities: Set<EntityID>) async -> Set<ShardID>? {
         var found: Set<ShardID> = []
         for entity in entities.sorted() {
+            let isPlaced = entity.kind.isPlaceable && settings.locator != nil
             if knownShard(of: entity) == nil {
                 await withCheckedContinuation { continuation in locate(entity) { _ in continuation.resume() } }
             }
-            guard let shard = knownShard(of: entity) else { return nil }
+            // A subscription can outlast the raise of the floor, after which an unused id may join a group.
+            guard let shard = isPlaced ? directory[entity] : knownShard(of: entity) else { return nil }
             found.insert(shard)
         }
         return found
@@ -44,28 +44,12 @@ extension ClusterNode {
         }
     }
 
-    /// Completes with the shard to send to, or nil if the locator fails. An entity without a shard does not exist, and
-    /// the shard of its hash replies so.
-    func locate(
-        _ entity: EntityID, pins: Bool = false, timeout: TimeSpan = locateTimeout,
-        complete: @escaping @Sendable (ShardID?) -> Void
-    ) {
-        let hashed = settings.map.shard(of: entity)
-        guard let locator = settings.locator else { return complete(hashed) }
-        locator.locate(entity, pins: pins, from: self, timeout: timeout) { [weak self] result in
-            guard let self, case .success(let shard) = result else { return complete(nil) }
-            guard let shard else { return complete(hashed) }
-            guard shard.number < settings.map.shardCount else { return complete(nil) }
-            addToDirectory([(entity, shard)])
-            complete(shard)
-        }
-    }
-
-    /// Locates the target of a logged message. After a failure, the shard's next tick asks again.
-    func locate(_ entity: EntityID, for source: ShardID) {
-        locate(entity, pins: true) { [weak self] found in
-            guard found != nil, let shard = self?.shard(source) else { return }
-            shard.executor.loop.execute { shard.enter { $0.input { $0.takeStreamed(at: $1) } } }
+    /// Records that these entities have state on a shard, in the directory and with the authority.
+    func register(_ entities: [EntityID], on source: ShardID) {
+        sharedDirectory.change { for entity in entities where $0[entity] == nil { $0[entity] = source } }
+        settings.locator?.pin(entities, to: source, from: self) { [weak self] isDone in
+            guard !isDone else { return }
+            self?.shard(source)?.enter { $0.input { core, _ in core.local.registration = .failed } }
         }
     }
 

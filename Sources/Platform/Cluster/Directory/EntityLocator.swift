@@ -7,4 +7,8 @@ public protocol EntityLocator: Sendable {
     func locate(
         _ entity: EntityID, pins: Bool, from node: ClusterNode, timeout: TimeSpan,
         complete: @escaping @Sendable (Result<ShardID?, CallError>) -> Void)
+
+    /// Makes a shard permanent for those of the entities that have none yet. Completes with false after a failure.
+    func pin(
+        _ entities: [EntityID], to shard: ShardID, from node: ClusterNode, complete: @escaping @Sendable (Bool) -> Void)
 }

@@ -49,7 +49,35 @@ extension ShardCore {
     func resumeDetours(at clock: Instant) {
         guard !local.locating.isEmpty || hasDetours else { return }
         local.locating = []
+        moveUnlocatedBack(at: clock)
         takeStreamed(at: clock)
+    }
+
+    /// Reports the shard's queues and agents, once in each leadership and after a forced recovery. The node can then
+    /// address them without the configuration, and an id with state but no document never joins a group elsewhere.
+    func registerResidents() {
+        guard isLeading, usesDirectory, local.registration == .due || local.registration == .failed && isTurnToSweep
+        else { return }
+        local.registration = .sent
+        let entities = cells.compactMap { $0.key.kind.isPlaceable && $0.value.isCommitted ? $0.key : nil }
+        if !entities.isEmpty { effects.append(.register(entities.sorted())) }
+    }
+
+    /// Keeps a target that cannot be located from blocking the others. One record takes the whole stream and adds it
+    /// again, so the messages for each target stay in order.
+    private func moveUnlocatedBack(at clock: Instant) {
+        guard let first = local.streamed.first, knownShard(of: first.target) == nil else { return }
+        let located = local.streamed.filter { knownShard(of: $0.target) != nil }
+        guard local.streamed.count - located.count <= ShardStreams.windowLimit else { return }
+        let unlocated = local.streamed.filter { shardOrLocate($0.target) == nil }
+        guard !located.isEmpty else { return }
+        var record = ShardRecord(time: now(clock))
+        record.outgoing = (located + unlocated).map { $0.routed(to: settings.id, in: settings.map) }
+        let mark = (overlay.marks[settings.id] ?? 0) + UInt64(record.outgoing.count)
+        overlay.marks[settings.id] = mark
+        record.marks = [.init(shard: settings.id, sequence: mark)]
+        for _ in record.outgoing { local.dropFirstStreamed() }
+        append(record, releases: [])
     }
 
     private func shardOrLocate(_ entity: EntityID) -> ShardID? {

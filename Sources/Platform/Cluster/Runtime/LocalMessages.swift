@@ -5,6 +5,9 @@ struct LocalMessages {
     /// Beyond this many deferred messages, soft messages travel like those for other shards.
     static let deferredLimit = 65_536
 
+    /// The progress of ``ShardCore/registerResidents()``.
+    enum Registration { case due, sent, failed }
+
     /// Soft messages that exceeded the bound of an earlier input.
     var deferred: ArraySlice<Outgoing> = []
     /// The messages after the mark of the shard's stream to itself, including those of uncommitted records.
@@ -13,6 +16,7 @@ struct LocalMessages {
     private(set) var streamedTargets: [EntityID: Int] = [:]
     /// The entities for which ``ShardEffect/locate(_:)`` was requested since the last tick.
     var locating: Set<EntityID> = []
+    var registration = Registration.due
     /// The messages that follow from the current input. These two lists are empty between inputs.
     var new: [Outgoing] = []
     var afterOthers: ArraySlice<Outgoing> = []

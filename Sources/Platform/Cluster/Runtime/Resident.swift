@@ -108,6 +108,7 @@ extension ShardCore {
     func tick(at clock: Instant) {
         acknowledge()
         resendStalled(at: clock)
+        registerResidents()
         repeatSoftMessages(at: clock)
         ticks += 1
         giveUpOldOrphans()

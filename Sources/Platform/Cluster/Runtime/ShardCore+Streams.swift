@@ -193,6 +193,7 @@ extension ShardCore {
             }
             overlay.marks[shard] = nil
             overlay.trims[shard] = nil
+            local.registration = .due
             releases.append(.mark(shard))
         }
         overlay.epochs[shard] = newEpoch

@@ -10,6 +10,8 @@ enum ShardEffect {
     case soft(Outgoing)
     /// Find or pin this entity's shard, then call ``ShardCore/takeStreamed(at:)``.
     case locate(EntityID)
+    /// These queues and agents have committed state on the shard.
+    case register([EntityID])
     case notices(index: UInt64, NoticeList, retained: [UInt8])
     /// A part of the archive is complete. It must be written before the log is truncated.
     case archive(ArchivePart)

@@ -11,6 +11,8 @@ public struct ShardInspection: Sendable {
     /// The number of messages sent to each shard, and received from each shard, since that shard's last recovery.
     public let sent: [ShardID: UInt64]
     public let taken: [ShardID: UInt64]
+    /// The targets of the messages that wait in the shard's stream to itself.
+    public let waitingTargets: Set<EntityID>
     /// The recovery epochs of other shards, as far as this one knows them.
     public let epochs: [ShardID: UInt64]
     /// The completed parts of its archive that are retained.
@@ -59,6 +61,7 @@ extension ShardCore {
             shard: settings.id, epoch: epoch, committedIndex: state.index,
             committed: entities ?? committedEntities(after: known?.committed), unsettled: unsettled,
             sent: state.streams.outboxes.mapValues(\.last), taken: state.streams.marks,
+            waitingTargets: Set(state.streams.unreceived(within: settings.id).map(\.target)),
             epochs: state.streams.epochs, archiveParts: state.archive.parts, stubs: state.history.stubs)
     }
 

@@ -6,6 +6,7 @@ struct SoftLinks {
     var outboxes: [NodeID: SoftOutbox] = [:]
     var inboxes: [NodeID: SoftInbox] = [:]
     var ticks = 0
+    var unlocated = UnlocatedMessages()
 }
 
 /// Delivers soft messages, and reports each possible loss to the sending shard (docs/decisions/0077-announcements.md).
@@ -14,9 +15,20 @@ extension ClusterNode {
 
     func deliver(_ message: Outgoing, from source: ShardID) {
         if let target = knownShard(of: message.target) { return deliver(message, from: source, to: target) }
+        guard let isFirst = softLinks.withLock({ $0.unlocated.add(message, from: source) }) else {
+            return reportLoss(from: [source])
+        }
+        guard isFirst else { return }
         locate(message.target) { [weak self] target in
             guard let self else { return }
-            if let target { return deliver(message, from: source, to: target) }
+            let waiting = softLinks.withLock { $0.unlocated.take(for: message.target) }
+            guard let target else { return reportLoss(from: Set(waiting.map(\.source))) }
+            for (message, source) in waiting { deliver(message, from: source, to: target) }
+        }
+    }
+
+    private func reportLoss(from sources: Set<ShardID>) {
+        for source in sources.sorted() {
             reportLoss(on: Set(settings.map.shards.map { SoftOutbox.Route(source: source, target: $0) }))
         }
     }

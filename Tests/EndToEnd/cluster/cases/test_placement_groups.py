@@ -1,4 +1,4 @@
-"""A division's queues and agents share a shard."""
+"""Queues and agents that work together share a shard."""
 
 import json
 from collections.abc import Iterator
@@ -92,3 +92,20 @@ def test_a_retry_finds_its_conversation_whatever_has_changed(nodes: Nodes) -> No
     admin.delete("/queues/north")
     open_division(nodes, "west")
     assert_retries_find_it()
+
+
+def test_apply_gives_each_team_a_shard_and_spreads_a_team_that_is_too_large(nodes: Nodes) -> None:
+    admin = nodes.apis["n3"]
+    teams = {"sales": ["ann"], "claims": ["bob"], "general": ["cy", "dee"]}
+    entries = []
+    for queue, agents in teams.items():
+        entries.append({"kind": "queues", "id": queue, "document": {"name": queue}})
+        entries += [{"kind": "agents", "id": agent, "document": {"name": agent}} for agent in agents]
+        entries.append({"kind": "members", "id": queue, "document": {"items": [{"agent": one} for one in agents]}})
+
+    assert admin.post("/configuration/apply", {"entries": entries})["applied"]
+
+    assert shard(admin, queue="sales") == shard(admin, agent="ann") != shard(admin, agent="bob")
+    assert shard(admin, queue="claims") == shard(admin, agent="bob")
+    for kind, key in (("queue", "general"), ("agent", "cy"), ("agent", "dee")):
+        assert shard(admin, **{kind: key}) == shard_number(SHARDS, key, kind)
