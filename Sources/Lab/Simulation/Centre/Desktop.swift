@@ -235,10 +235,13 @@ final class Desktop: @unchecked Sendable {
         let segment = SegmentID(work.ticket, attempt: work.attempt)
         // A participant may have become the owner, who ends the conversation.
         let leaves = work.role == .conference && world.chance(500)
-        calls.call(
-            leaves ? .leave(segment, by: id) : ConversationCommand.end(by: id), on: work.ticket.conversation.entity,
-            key: key
-        ) { [self] reply in
+        let isChecked = StableHash.of(key) % 2 == 0 && centre.cluster.alive.contains { $0.format >= .v25 }
+        end(work, with: leaves ? .leave(segment, by: id) : isChecked ? .checked(.end, .owner(id)) : .end(by: id), key)
+    }
+
+    private func end(_ work: OfferedWork, with command: ConversationCommand, _ key: String) {
+        calls.call(command, on: work.ticket.conversation.entity, key: key) { [self] reply in
+            if case .undecided = reply { return end(work, with: .end(by: id), key + " unchecked") }
             working.remove(work.ticket)
             world.note("\(id) ends \(work.ticket): \(reply.map { "\($0)" } ?? "refused")")
         }

@@ -81,8 +81,7 @@ public struct SimulationRun {
         var centre = SimulatedCentre.Settings()
         var powers = Nemesis.Powers()
         cluster.planted = settings.planted
-        // Most planted bugs need messages between shards to show.
-        if settings.planted == nil { cluster.varyPlacement(seed: seed) }
+        cluster.varyPlacement(seed: seed)
         if settings.isFaultFree {
             cluster.longestCommit = .zero
             centre.isUnruly = false

@@ -187,7 +187,9 @@ final class ClusterSnapshot {
     func isSettled(_ one: EntityID, _ other: EntityID) -> Bool {
         guard let left = shard(of: one), let right = shard(of: other) else { return false }
         // A message may be on a detour through its sender's own stream.
-        guard hasTaken(left, from: left), hasTaken(right, from: right) else { return false }
+        if left.inspection.waitingTargets.contains(other) || right.inspection.waitingTargets.contains(one) {
+            return false
+        }
         return knows(left, right) && knows(right, left) && hasTaken(left, from: right) && hasTaken(right, from: left)
     }
 

@@ -44,7 +44,7 @@ extension SimulatedCluster {
         /// Gives some seeds groups that the centre outgrows, and nodes that disagree on their size.
         mutating func varyPlacement(seed: UInt64) {
             var random = SeededRandom(seed: StableHash.combine(seed, StableHash.of("placement")))
-            groupAgents = [[1_000], [0], [2], [0, 1, 1_000]][Int(random.pick(0...3))]
+            groupAgents = [[1_000], [1_000], [0], [3], [0, 1, 1_000]][Int(random.pick(0...4))]
         }
     }
 }

@@ -300,8 +300,8 @@ final class SimulatedCluster: @unchecked Sendable {
     func lastTrouble(between one: EntityID, and other: EntityID) -> Instant {
         let map = self.map
         // Consider every pair of nodes that may lead or vote, because a change of leader is a disruption too.
-        // A node that has just started needs the configuration to address queues and agents.
-        let shards = ([one, other] + (settings.groupAgents.isEmpty ? [] : [CentreState.id])).map { shard(of: $0) }
+        // A forced recovery is handled only with the configuration loaded.
+        let shards = ([one, other] + (wipes == 0 ? [] : [CentreState.id])).map { shard(of: $0) }
         let nodes = Set(shards.flatMap { map.replicas(of: $0) })
         var trouble = nodes.compactMap { machines[$0]?.started }.max() ?? .zero
         for shard in shards {
