@@ -95,22 +95,31 @@ public enum EntityKind: UInt8, Sendable, Hashable, CaseIterable, CustomStringCon
 /// The identity of an entity, `kind/key`. Only the shard map knows where the entity is hosted.
 public struct EntityID: Sendable, Hashable, Comparable, CustomStringConvertible {
     public let kind: EntityKind
+    private let isASCII: Bool
+    /// The ``TableHash``, so that a lookup need not read the key. It fits in the padding before the key.
+    @usableFromInline let fingerprint: UInt32
     public let key: String
 
     public init(_ kind: EntityKind, _ key: String) {
         self.kind = kind
         self.key = key
+        isASCII = key.utf8Span.isKnownASCII
+        fingerprint = UInt32(truncatingIfNeeded: TableHash.of(key, tag: kind.rawValue, seed: 0))
     }
 
     public var description: String { "\(kind)/\(key)" }
 
     /// The name of this entity in events and in the audit.
-    public var subject: EntityID { EntityID(kind.subject, key) }
+    public var subject: EntityID { kind.subject == kind ? self : EntityID(kind.subject, key) }
 
     /// Compares bytes, as shard selection does. `String` would treat "é" and "e" with a combining accent as equal.
-    public static func == (left: EntityID, right: EntityID) -> Bool {
-        guard left.kind == right.kind, left.key == right.key else { return false }
-        return left.isASCII && right.isASCII || left.key.utf8.elementsEqual(right.key.utf8)
+    @inlinable public static func == (left: EntityID, right: EntityID) -> Bool {
+        left.fingerprint == right.fingerprint && left.hasSameBytes(as: right)
+    }
+
+    @usableFromInline func hasSameBytes(as other: EntityID) -> Bool {
+        guard kind == other.kind, key == other.key else { return false }
+        return isASCII && other.isASCII || key.utf8.elementsEqual(other.key.utf8)
     }
 
     public static func < (left: EntityID, right: EntityID) -> Bool {
@@ -119,9 +128,9 @@ public struct EntityID: Sendable, Hashable, Comparable, CustomStringConvertible 
             ? left.key < right.key : left.key.utf8.lexicographicallyPrecedes(right.key.utf8)
     }
 
-    public func _rawHashValue(seed: Int) -> Int { TableHash.of(key, tag: kind.rawValue, seed: seed) }
+    @inlinable public func hash(into hasher: inout Hasher) { hasher.combine(fingerprint) }
 
-    private var isASCII: Bool { key.utf8Span.isKnownASCII }
+    @inlinable public func _rawHashValue(seed: Int) -> Int { StableHash.bucket(of: UInt64(fingerprint), seed: seed) }
 
     /// The top bits of the stable hash of `kind/key`: the shard, unless an ``EntityDirectory`` gives another.
     /// - Parameter count: a power of two from 1 to 1,024.

@@ -99,8 +99,7 @@ struct ShardRecord: WireValue, Equatable {
     /// Returns whether one of the next few changes is to the same entity, as after local messages. Work that is needed
     /// once for each entity can then be left to that change.
     func changesAgain(after index: Int) -> Bool {
-        let entity = changes[index].entity
-        return changes[(index + 1)...].prefix(4).contains { $0.entity == entity }
+        (index + 1..<min(index + 5, changes.count)).contains { changes[$0].entity == changes[index].entity }
     }
 
     /// Whether a client usually waits for one of its events.
