@@ -19,7 +19,9 @@ extension RaftDriver {
 
     /// Queues a snapshot if the group has committed enough since the last one.
     func noteCommitted(_ group: ReplicaGroup) {
-        guard snapshotStorage != nil, group.snapshots.isDue(every: settings.snapshotBytes) else { return }
+        guard snapshotStorage != nil, group.snapshots.isDue(every: settings.snapshotBytes, at: clock.now) else {
+            return
+        }
         queueSnapshot(group)
     }
 
@@ -39,6 +41,7 @@ extension RaftDriver {
             snapshotsInProgress += 1
             group.snapshots.phase = .asked(group.deliveredIndex)
             group.snapshots.bytes = 0
+            group.snapshots.pace.noteSnapshot(at: clock.now)
             onEvent(.snapshotWanted(through: group.deliveredIndex))
         }
     }

@@ -58,8 +58,9 @@ public final class ReplicatedLog: ShardLog {
         public var tick: TimeSpan
         public var seed: UInt64
         /// A group takes a snapshot after this many bytes of records, or after the size of its last snapshot if that is
-        /// larger.
+        /// larger. ``SnapshotPace`` can postpone it.
         public var snapshotBytes: Int
+        public static let defaultSnapshotBytes = 1 << 20
         /// The size at which a submission to the writer is closed; one group's write can exceed it. It is far below the
         /// log's limit of half a segment.
         public var submissionBytes = 4 << 20
@@ -76,7 +77,8 @@ public final class ReplicatedLog: ShardLog {
 
         public init(
             node: NodeID, map: ShardMap, raft: RaftSettings = ReplicatedLog.defaultSettings,
-            tick: TimeSpan = .milliseconds(50), seed: UInt64, snapshotBytes: Int = 1 << 20, planted: PlantedBug? = nil,
+            tick: TimeSpan = .milliseconds(50), seed: UInt64, snapshotBytes: Int = defaultSnapshotBytes,
+            planted: PlantedBug? = nil,
             die: @escaping @Sendable (LogFailure) -> Void = { preconditionFailure("this node must end: \($0)") }
         ) {
             self.node = node

@@ -30,6 +30,7 @@ struct SnapshotProgress {
     /// The snapshot found at startup, until the shard opens.
     var restored: GroupSnapshot?
     private(set) var quiet = QuietLog()
+    var pace = SnapshotPace()
 
     var isIdle: Bool { if case .idle = phase { true } else { false } }
 
@@ -45,7 +46,10 @@ struct SnapshotProgress {
     }
 
     /// Whether enough was committed for a new one.
-    func isDue(every limit: Int) -> Bool { isIdle && Double(bytes) >= Double(max(limit, size)) * stagger }
+    func isDue(every limit: Int, at now: @autoclosure () -> Instant) -> Bool {
+        let excess = Double(bytes) - Double(max(limit, size)) * stagger
+        return isIdle && excess >= 0 && !pace.postpones(excess: Int(excess), limit: limit, at: now())
+    }
 
     /// Whether nothing was committed since the last call, and a new one would free much memory.
     mutating func isDueWhileQuiet(every limit: Int) -> Bool { quiet.check(bytes: bytes, threshold: max(limit, size)) }

@@ -33,7 +33,7 @@ extension ShardCore {
     private func sliced(through index: UInt64) -> SnapshotInSlices {
         var writer = ByteWriter(reserving: 1 << 12)
         state.encode(into: &writer)
-        let known = EntityID.sorted((packedEntities + cells.compactMap { $0.value.isCommitted ? $0.key : nil }))
+        let known = EntityID.sorted(packedEntities + cells.compactMap { $0.value.isCommitted ? $0.key : nil })
         writer.writeCount(known.count)
         return SnapshotInSlices(
             index: index, parts: state.archive.parts, laterSeries: state.laterSeries, writer: writer, left: known[...])
