@@ -5,13 +5,15 @@ extension AgentState {
     public func decide(
         _ command: AgentCommand, soft: inout AgentSoft, in context: inout DecisionContext
     ) -> Decision<AgentState> {
-        var turn = AgentTurn(self, soft: soft, context: context)
+        let reservation = soft.reservation
+        // The turn takes over the soft state, so that changing its collections does not copy them.
+        var turn = AgentTurn(self, soft: consume soft, context: context)
         let reply = turn.take(command)
         if !turn.events.isEmpty, turn.state.roomAlone != roomAlone {
             turn.soft.reservation.forgetProspects(in: context)
         }
         turn.soft.reservation.follow(turn.state.utilization, in: context)
-        turn.announceIfChanged(since: self, reservation: soft.reservation)
+        turn.announceIfChanged(since: self, reservation: reservation)
         turn.repeatSoonIfUnsettled()
         turn.publishStatus(changedFrom: self)
         soft = turn.soft

@@ -73,7 +73,7 @@ package struct ConversationTurn {
         case .add(let id, let media, let queue, let over, let agent):
             return add(id, media, in: queue, after: over, by: agent)
         case .giveReason(let reason):
-            guard state.work != nil else { return .unknown }
+            guard state.exists else { return .unknown }
             if state.isErased || state.reasons.contains(reason) { return .done }
             guard state.reasons.count < ProtocolLimits.reasons else { return .crowded }
             log(.reasonGiven(reason))
@@ -167,7 +167,7 @@ package struct ConversationTurn {
     }
 
     private mutating func end(by agent: AgentID?, as reason: EndReason? = nil) -> ConversationReply {
-        guard state.work != nil else { return .unknown }
+        guard state.exists else { return .unknown }
         guard state.isOpen else { return .alreadyEnded }
         if let agent, state.owner?.agent != agent { return .notOwner }
         requestEnd(reason ?? (state.owner == nil ? .cancelled : .completed))
@@ -175,7 +175,7 @@ package struct ConversationTurn {
     }
 
     private mutating func abandon() -> ConversationReply {
-        guard state.work != nil else { return .unknown }
+        guard state.exists else { return .unknown }
         guard state.isOpen else { return .alreadyEnded }
         guard !state.isToBeCalled else { return .isCallback }
         guard state.owner == nil else { return .alreadyConnected }
@@ -230,7 +230,7 @@ package struct ConversationTurn {
 
     /// Returns the reason why the owner cannot transfer, hold or park the contact now, or nil if it can.
     package func transferRefusal(for agent: AgentID?) -> ConversationReply? {
-        guard state.work != nil else { return .unknown }
+        guard state.exists else { return .unknown }
         guard state.isOpen, state.requestedEnd == nil else { return .alreadyEnded }
         guard let owner = state.owner else { return .notConnected }
         if let agent, agent != owner.agent { return .notOwner }

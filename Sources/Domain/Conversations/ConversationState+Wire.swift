@@ -20,7 +20,7 @@ extension ConversationState {
 
     private var parts: Parts {
         var parts: Parts = []
-        if work != nil { parts.insert(.work) }
+        if exists { parts.insert(.work) }
         if owner != nil { parts.insert(.owner) }
         if ended != nil { parts.insert(.ended) }
         if !leavers.isEmpty { parts.insert(.leavers) }

@@ -35,8 +35,13 @@ public struct ConversationState: Entity, Equatable {
     /// The creation request with all later changes. Its queue is the queue of the live ticket.
     public internal(set) var work: NewConversation? {
         _read { yield sharedWork.value }
-        set { sharedWork = Shared(newValue) }
+        set {
+            sharedWork = Shared(newValue)
+            exists = if case .some = newValue { true } else { false }
+        }
     }
+    /// Whether there is ``work``. Comparing that with nil would copy it.
+    private(set) var exists = false
     private var sharedWork = Shared<NewConversation?>(nil)
     public internal(set) var created = Instant.zero
     /// The start of the current or last interaction.
@@ -81,7 +86,7 @@ public struct ConversationState: Entity, Equatable {
         let talked = segments.filter { $0.connected != nil && !$0.role.isSilent && $0.role != .consult }
         return talked.max { ($0.ended ?? .distantFuture) < ($1.ended ?? .distantFuture) }?.agent
     }
-    public var isOpen: Bool { work != nil && ended == nil }
+    public var isOpen: Bool { exists && ended == nil }
     /// Whether its personal data has been erased.
     public var isErased: Bool { work?.identification == .forgotten }
     /// Whether this is a callback whose customer has not been reached. Dialling starts once an agent has accepted.

@@ -60,7 +60,16 @@ public struct ContactCounts: Sendable, Equatable {
 
     public static func + (left: Self, right: Self) -> Self {
         var sum = left
-        for number in numbers { sum[keyPath: number] += right[keyPath: number] }
+        sum.offered += right.offered
+        sum.answered += right.answered
+        sum.answeredInTime += right.answeredInTime
+        sum.abandoned += right.abandoned
+        sum.shortAbandons += right.shortAbandons
+        sum.flowOuts += right.flowOuts
+        sum.unanswered += right.unanswered
+        sum.declined += right.declined
+        sum.transfers += right.transfers
+        sum.handled += right.handled
         sum.waited = left.waited + right.waited
         sum.longestWait = max(left.longestWait, right.longestWait)
         sum.times = left.times + right.times
@@ -70,14 +79,18 @@ public struct ContactCounts: Sendable, Equatable {
 }
 
 extension ContactCounts: WireValue {
-    private static let numbers: [any WritableKeyPath<Self, UInt64> & Sendable] = [
-        \.offered, \.answered, \.answeredInTime, \.abandoned, \.shortAbandons, \.flowOuts, \.unanswered, \.declined,
-        \.transfers, \.handled,
-    ]
-
     public func encode(into writer: inout ByteWriter) {
         writer.writeAddedField(isPresent: otherExits != 0, since: .v24)
-        for number in Self.numbers { writer.writeVariable(self[keyPath: number]) }
+        writer.writeVariable(offered)
+        writer.writeVariable(answered)
+        writer.writeVariable(answeredInTime)
+        writer.writeVariable(abandoned)
+        writer.writeVariable(shortAbandons)
+        writer.writeVariable(flowOuts)
+        writer.writeVariable(unanswered)
+        writer.writeVariable(declined)
+        writer.writeVariable(transfers)
+        writer.writeVariable(handled)
         writer.write(signed: waited.microseconds)
         writer.write(signed: longestWait.microseconds)
         writer.write(times)
@@ -87,7 +100,16 @@ extension ContactCounts: WireValue {
     public init(from reader: inout ByteReader) throws(WireError) {
         self.init()
         let hasOtherExits = try reader.readAddedField(of: "contact counts")
-        for number in Self.numbers { self[keyPath: number] = try reader.readVariable() }
+        offered = try reader.readVariable()
+        answered = try reader.readVariable()
+        answeredInTime = try reader.readVariable()
+        abandoned = try reader.readVariable()
+        shortAbandons = try reader.readVariable()
+        flowOuts = try reader.readVariable()
+        unanswered = try reader.readVariable()
+        declined = try reader.readVariable()
+        transfers = try reader.readVariable()
+        handled = try reader.readVariable()
         waited = TimeSpan(microseconds: try reader.readSigned())
         longestWait = TimeSpan(microseconds: try reader.readSigned())
         times = try reader.read()
