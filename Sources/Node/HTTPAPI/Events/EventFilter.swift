@@ -7,11 +7,14 @@ struct EventFilter: Sendable {
     let principal: Principal
     /// The queues whose statistics the reader has subscribed to.
     let countedQueues: Set<QueueID>
+    /// The entity of a reader with one topic, such as an agent's session.
+    private let onlyEntity: EntityID?
 
     init(topics: [EventTopic], principal: Principal) {
         self.topics = topics
         self.principal = principal
         countedQueues = Set(topics.filter(\.isStatistics).compactMap { $0.key.map { QueueID($0) } })
+        onlyEntity = topics.count == 1 ? topics[0].key.map { EntityID(topics[0].kind, $0) } : nil
     }
 
     /// The entities of the topics, or nil if a topic covers a whole kind.
@@ -28,6 +31,11 @@ struct EventFilter: Sendable {
         return sees(notice)
     }
 
+    /// Returns the offsets of the events that the reader sees, in order.
+    func visibleOffsets(in notices: [Notice]) -> [Int] {
+        (onlyEntity.map { notices.offsets(of: $0) } ?? Array(notices.indices)).filter { sees(notices[$0]) }
+    }
+
     func sees(_ notice: Notice) -> Bool {
         guard topics.contains(where: { $0.covers(notice.entity) }) else { return false }
         let isOwn = notice.entity.kind == .agent && principal.agent?.key == notice.entity.key
@@ -38,4 +46,9 @@ struct EventFilter: Sendable {
         case .topic: return isOwn || principal.sees(division: notice.division)
         }
     }
+}
+
+extension [Notice] {
+    /// Finds an entity's events without copying the others. A placement group's batch has those of many agents.
+    func offsets(of entity: EntityID) -> [Int] { indices.filter { self[$0].entity == entity } }
 }

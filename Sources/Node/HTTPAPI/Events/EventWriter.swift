@@ -38,14 +38,16 @@ struct EventWriter {
     mutating func events(of batch: EventBatch, at now: Instant, contexts: [String: JSONValue] = [:]) -> ByteBuffer? {
         if position.covers(batch.shard, epoch: batch.epoch, index: batch.index) { return nil }
         position.advance(to: batch)
-        guard let last = batch.notices.lastIndex(where: filter.sees) else { return nil }
+        let offsets = filter.visibleOffsets(in: batch.notices)
+        guard let last = offsets.last else { return nil }
         var buffer = ByteBuffer()
-        var retained = 0
-        for (offset, notice) in batch.notices.enumerated() {
+        var (retained, counted) = (0, 0)
+        for offset in offsets {
+            let notice = batch.notices[offset]
+            retained += (counted..<offset).count { batch.notices[$0].audience == .topic }
+            counted = offset
             // Retained events are numbered among themselves, so their ids are the same in a replay and in the feed.
             let number = notice.audience == .topic ? retained : batch.notices.count + offset
-            if notice.audience == .topic { retained += 1 }
-            guard filter.sees(notice) else { continue }
             // Only the batch's last event moves the reader's position: a resume repeats rather than loses.
             if offset == last, now >= nextID {
                 buffer.writeString("id: \(id)\n")

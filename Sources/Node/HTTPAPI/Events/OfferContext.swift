@@ -70,7 +70,8 @@ struct OfferContext {
     /// Returns the fields to add to each `offer.alerting` event of a batch, by offer.
     func read(_ batch: EventBatch, for agent: EntityID) async -> [String: JSONValue] {
         var contexts: [String: JSONValue] = [:]
-        for notice in batch.notices where notice.entity == agent && notice.name == "offer.alerting" {
+        for offset in batch.notices.offsets(of: agent) where batch.notices[offset].name == "offer.alerting" {
+            let notice = batch.notices[offset]
             guard let offer = notice.text("offerId"), let conversation = notice.text("conversation") else { continue }
             let isItem = notice.text("mediaType") == MediaType.workitem.description
             let item = isItem ? await workItem(ConversationID(conversation)) : nil
