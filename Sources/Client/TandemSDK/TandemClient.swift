@@ -15,7 +15,7 @@ public struct TandemClient: Sendable {
     /// The pause before each round of attempts after the first; a round tries each node once.
     private static let pauses: [Duration] = [.milliseconds(250), .seconds(1)]
     /// A large configuration batch is many commands, so it takes longer than any other request.
-    private static let batchTimeout = Duration.seconds(50)
+    private static let batchTimeout = Duration.seconds(110)
 
     let nodes: NodePool
     private var token: TokenSource

@@ -70,6 +70,7 @@ extension CentreState {
 
     private func fits(_ changes: [CentreChange.What], by author: ChangeAuthor) -> Bool {
         if changes.count == 1 { return true }
+        guard Self.fitOneRecord(changes, []) else { return false }
         var next = self
         for what in changes { _ = next.stage(what, version: version) }
         guard changes.reduce(0, { $0 + next.comparisons(for: $1) }) <= Self.comparisonLimit else { return false }

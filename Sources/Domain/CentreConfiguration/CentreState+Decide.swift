@@ -221,7 +221,12 @@ extension CentreState {
             }
         guard !touched.isEmpty else { return [] }
         var after = self
-        after.apply(CentreChange(version: version, what: what), at: .zero)
+        if case .members(let id, let list) = what {
+            // Applying the list would copy the indexes of nearly all agents.
+            after.members[id] = Versioned(version: version, document: list)
+        } else {
+            after.apply(CentreChange(version: version, what: what), at: .zero)
+        }
         return touched.sorted().filter { (after.effective($0)?.encoded.count ?? 0) > Self.settingsLimit }
             .map {
                 .init(

@@ -196,7 +196,8 @@ public struct CentreState: Entity, Equatable {
         add(placements.candidates(after: since)) { .placement($0, $1) }
         all.append(CentreChange(version: utilization.version, what: .utilization(utilization.document)))
         all.append(CentreChange(version: organization.version, what: .organization(organization.document)))
-        return all.filter { $0.version > since }.sorted { ($0.version, $0.what.name) < ($1.version, $1.what.name) }
+        let keys = all.map { ($0.version, $0.what.name) }
+        return all.indices.filter { keys[$0].0 > since }.sorted { keys[$0] < keys[$1] }.map { all[$0] }
     }
 
     /// Every division that a queue, service line, worktype, workbin or agent names, sorted.

@@ -32,9 +32,12 @@ public final class ConfigurationMirror: Sendable {
         let (changes, version, origin) = try await system.centre.changes(since: known.state.version)
         guard origin == known.origin || known.state.version == 0 else { return nil }
         guard version >= known.state.version else { return nil }
-        var next = known
-        next.origin = origin
-        for change in changes { next.state.apply(change, at: .zero) }
+        // A concurrent read may have applied the same changes already.
+        var next = copy.withLock { $0 }
+        if next.origin != origin || next.state.version != version || known.state.version == 0 {
+            next = Copy(state: known.state, origin: origin)
+            for change in changes { next.state.apply(change, at: .zero) }
+        }
         let result = next
         copy.withLock { copy in
             let isNewer = (origin, result.state.version) > (copy.origin, copy.state.version)

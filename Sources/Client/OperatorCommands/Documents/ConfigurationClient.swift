@@ -4,7 +4,8 @@ import JSONDocuments
 
 /// The routes of both planes that list kinds, export documents and apply batches.
 struct ConfigurationClient: Sendable {
-    private static let timeout = Duration.seconds(60)
+    /// The applications send a batch to the cluster twice: as a dry run, and to commit it.
+    private static let timeout = Duration.seconds(240)
     private static let importTimeout = Duration.seconds(7_200)
     private static let pageLimit = 2_000
 

@@ -28,7 +28,8 @@ enum ApplyRoutes {
                 .init(name: "kind", schema: kindNames, note: "The kind to export.", isRequired: true),
                 .init(name: "id", schema: .identifier, note: "Only this document."), .limit, .cursor,
             ],
-            answers: [.init(status: 200, note: "A page.", schema: KindDescriptor.pageSchema)], handler: documents),
+            answers: [.init(status: 200, note: "A page.", schema: KindDescriptor.pageSchema)], handler: documents
+        ).offLoop,
         Route(
             method: "POST", template: "\(path)/apply", summary: "Write and delete several documents together",
             roles: .configurationReaders, body: .json(ApplyRequest.schema), bodyLimit: ApplyRequest.byteLimit,
@@ -36,7 +37,8 @@ enum ApplyRoutes {
                 .init(
                     status: 200, note: "The plan; check applied. Each change needs the role that its own route needs.",
                     schema: ApplyReport.schema)
-            ], handler: apply),
+            ], handler: apply
+        ).offLoop,
     ]
 
     private static func documents(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
