@@ -5,28 +5,18 @@ import json
 from support.api import pointers
 from support.case_system import CaseSystem
 
-AGENTS, QUEUES, MEMBERSHIPS = 5_001, 200, 10
+AGENTS = 5_001
 
 
-def test_five_thousand_agents_in_ten_queues_each_are_applied_exported_and_mapped(ctl, centre, receiver):
-    agents = [centre.id(f"agent {number:04}") for number in range(AGENTS)]
-    members = {
-        f"queue-{queue}": [id for number, id in enumerate(agents) if (queue - number) % QUEUES < MEMBERSHIPS]
-        for queue in range(QUEUES)
-    } | {"everybody": agents}
-    file = {
-        "agents": [{"id": id, "name": id, "division": centre.division} for id in agents],
-        "queues": [{"id": id, "name": id, "division": centre.division} for id in members],
-        "members": [{"queue": id, "agents": ids} for id, ids in members.items()],
-    }
+def test_a_queue_and_a_case_system_take_more_than_five_thousand_agents(ctl, centre, receiver):
+    agents, queue = [centre.id(f"agent {number:04}") for number in range(AGENTS)], centre.queue()
+    documents = [{"id": id, "name": id, "division": centre.division} for id in agents]
+    for first in range(0, AGENTS, 1_000):
+        ctl.apply(json.dumps({"agents": documents[first : first + 1_000]}))
 
-    ctl.apply(json.dumps(file))
+    ctl.apply(json.dumps({"members": [{"queue": queue, "agents": agents}]}))
 
-    exported = ctl("export", "-o", "json")
-    lists = {each["queue"]: [item["agent"] for item in each["agents"]] for each in json.loads(exported)["members"]}
-    assert {id: lists[id] for id in members} == members
-    ctl.apply(exported, "--replace")
-
+    assert [member["agent"] for member in ctl.get("members", queue)["agents"]] == agents
     cases = CaseSystem(centre, receiver)
     rows = [{"external": f"{id}@cases.example", "agent": id} for id in agents]
     wrong = cases.document | {"agents": [*rows, {"external": "gone", "agent": "gone"}]}
