@@ -20,9 +20,10 @@ struct EventReplay: Sendable {
         for (shard, last) in end.places.sorted(by: { $0.key < $1.key }) {
             while events.position.isBehind(end, in: shard) {
                 guard let place = events.position.places[shard], place.epoch == last.epoch,
-                    let batches = await services.node.feedBatches(of: shard, after: place)
+                    let batches = await services.node.feedBatches(
+                        of: shard, after: place, about: events.filter.entities,
+                        notBefore: services.now + Self.window * -1)
                 else { return false }
-                if let oldest = batches.first?.notices.first, services.now - oldest.time > Self.window { return false }
                 for batch in batches {
                     // Later batches arrive live, with the offers that the feed does not store.
                     let bounded =

@@ -196,6 +196,7 @@ public final class EventHub: Sendable {
     }
 
     private typealias Receiver = EventReaders.Receiver
+    private typealias Missed = (shard: ShardID, epoch: UInt64, batches: [ShardEvents.RetainedBatch])
 
     private func take(_ batch: EncodedBatch) {
         let retained = batch.notices.retained()
@@ -256,23 +257,23 @@ public final class EventHub: Sendable {
     /// Subscribes to the events of some shards, after a position or from now on.
     /// - Parameters:
     ///   - shards: nil for all shards.
-    ///   - entities: if given, a new batch is delivered only if it has an event of one of them.
+    ///   - entities: if given, a batch's events are delivered only if one of them concerns these entities.
     ///   - deliver: called in order, outside any lock of the caller. It returns false to unsubscribe.
     /// - Returns: an id for ``stopReading(_:)``.
     public func read(
         _ shards: Set<ShardID>?, about entities: Set<EntityID>? = nil, after: EventPosition?,
         deliver: @escaping @Sendable (Item) -> Bool
     ) -> UInt64 {
-        let (id, missed) = state.withLock { state -> (UInt64, [Item]) in
+        var missed: [Missed] = []
+        let (id, reset) = state.withLock { state -> (UInt64, Item?) in
             var position = EventPosition()
-            var missed: [EventBatch] = []
             var isReset = false
             for (shard, line) in state.lines(of: shards) {
                 position.places[shard] = .init(epoch: line.epoch, index: line.last)
                 guard let after else { continue }
                 let place = after.places[shard]
                 if place.map({ $0.epoch != line.epoch }) ?? false || place?.index ?? 0 < line.dropped { isReset = true }
-                missed += line.batches(after: place?.index ?? 0, of: shard)
+                if !isReset { missed.append((shard, line.epoch, Array(line.news(after: place?.index ?? 0).kept))) }
             }
             // The reader may be ahead of a node that has only just subscribed to its peers.
             for (shard, place) in after?.places ?? [:] where shards?.contains(shard) ?? true {
@@ -283,19 +284,23 @@ public final class EventHub: Sendable {
             }
             let id = state.readers.add(.init(shards: shards, entities: entities, position: position, deliver: deliver))
             // Replaying more than the reader's limit would only disconnect it again.
-            isReset = isReset || missed.count > Self.readerLimit
-            return (id, isReset ? [.reset(position)] : replay(missed, from: after))
+            isReset = isReset || missed.reduce(0) { $0 + $1.batches.count } > Self.readerLimit
+            return (id, isReset ? .reset(position) : nil)
         }
-        for item in missed where !deliver(item) {
+        // Decode outside the lock, which every commit needs.
+        let items = reset.map { [$0] } ?? replay(missed, about: entities, from: after)
+        for item in items where !deliver(item) {
             stopReading(id)
             break
         }
         return id
     }
 
-    private func replay(_ missed: [EventBatch], from after: EventPosition?) -> [Item] {
+    private func replay(_ missed: [Missed], about entities: Set<EntityID>?, from after: EventPosition?) -> [Item] {
+        let batches = try? missed.flatMap { try $0.batches.decoded(of: $0.shard, epoch: $0.epoch, about: entities) }
+        guard let batches else { preconditionFailure("retained events cannot be read") }
         var position = after ?? EventPosition()
-        return missed.map { batch in
+        return batches.map { batch in
             position.advance(to: batch)
             return .batch(batch, position)
         }

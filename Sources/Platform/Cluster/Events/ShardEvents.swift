@@ -15,13 +15,6 @@ struct ShardEvents {
             if notices.isEmpty { writer.writeCount(0) } else { writer.write(raw: notices) }
             return writer.bytes
         }
-
-        func batch(of shard: ShardID, _ epoch: UInt64) -> EventBatch {
-            var reader = ByteReader(notices)
-            let open = notices.isEmpty ? [] : try? reader.readList(limit: EventBatch.noticeLimit) as [Notice]
-            guard let open else { preconditionFailure("notices of shard \(shard) that were kept cannot be read") }
-            return EventBatch(shard: shard, epoch: epoch, index: index, notices: open)
-        }
     }
 
     var epoch: UInt64 = 0
@@ -35,11 +28,6 @@ struct ShardEvents {
         self.epoch = epoch
         self.last = last
         self.dropped = dropped
-    }
-
-    /// Returns the retained batches after an index.
-    func batches(after index: UInt64, of shard: ShardID) -> [EventBatch] {
-        history.filter { $0.index > index }.map { $0.batch(of: shard, epoch) }
     }
 
     /// Returns the retained batches after an index, or the newest ones if it is nil, and the index up to which
@@ -67,5 +55,21 @@ struct ShardEvents {
             bytes -= oldest.notices.count
         }
         return true
+    }
+}
+
+extension [ShardEvents.RetainedBatch] {
+    /// Decodes the batches that have an event of these entities, or all for nil. Most batches of a placement group's
+    /// shard concern other readers. The last batch is always returned, if only as an empty one, for its position.
+    func decoded(of shard: ShardID, epoch: UInt64, about entities: Set<EntityID>?) throws(WireError) -> [EventBatch] {
+        var batches: [EventBatch] = []
+        for batch in self {
+            let list = try batch.notices.isEmpty ? NoticeList() : NoticeList(decoding: batch.notices)
+            let isWanted = entities?.isDisjoint(with: list.entities) != true
+            guard isWanted || batch.index == last?.index else { continue }
+            let notices = isWanted ? list.decoded() : []
+            batches.append(EventBatch(shard: shard, epoch: epoch, index: batch.index, notices: notices))
+        }
+        return batches
     }
 }

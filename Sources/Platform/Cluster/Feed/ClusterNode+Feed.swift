@@ -84,16 +84,19 @@ extension ClusterNode {
     }
 
     /// Reads the next records of one shard's feed. The last batch may be empty: it marks how far the read went.
-    /// - Returns: nil if no replica can continue from `place`.
-    public func feedBatches(of shard: ShardID, after place: EventPosition.Place) async -> [EventBatch]? {
+    /// - Parameter entities: if given, batches without an event of one of them are left out.
+    /// - Returns: nil if no replica can continue from `place`, or the next record is older than `oldest`.
+    public func feedBatches(
+        of shard: ShardID, after place: EventPosition.Place, about entities: Set<EntityID>?, notBefore oldest: Instant
+    ) async -> [EventBatch]? {
         let query = FeedQuery(shard: shard.number, start: .after(epoch: place.epoch, index: place.index), limit: 512)
         for node in feedReplicas(of: shard) {
             let reply = try? FeedReply(decoding: await ask(.feed(query), of: node))
             guard case .records(let epoch, let records, let through) = reply, through > place.index else { continue }
             if records.isEmpty { return [EventBatch(shard: shard, epoch: epoch, index: through, notices: [])] }
-            return try? records.map {
-                EventBatch(shard: shard, epoch: epoch, index: $0.index, notices: try $0.decoded())
-            }
+            guard records[0].time >= oldest else { return nil }
+            let batches = records.map { ShardEvents.RetainedBatch(index: $0.index, notices: $0.notices) }
+            return try? batches.decoded(of: shard, epoch: epoch, about: entities)
         }
         return nil
     }
