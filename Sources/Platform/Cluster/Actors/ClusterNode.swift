@@ -313,11 +313,8 @@ extension ClusterNode {
         case .load(let entity, let location): load(entity, at: location, for: source)
         case .moved(let entity): shard(source)?.enter { $0.input { $0.serveWaiting(for: entity, at: $1) } }
         case .continueSnapshot: reenter(to: source) { $0.continueSnapshot() }
-        case .continueSnapshotLater:
-            guard let shard = shard(source) else { return }
-            shard.executor.loop.schedule(after: .milliseconds(1)) {
-                shard.enter { $0.input { core, _ in core.continueSnapshot() } }
-            }
+        case .continueSnapshotLater: reenterAfterPause(to: source) { core, _ in core.continueSnapshot() }
+        case .continueRepeats: reenterAfterPause(to: source) { $0.continueRepeats(at: $1) }
         case .recoveryPostponed(let lost): settings.recoveryPostponed(source, lost)
         case .findStoredParts(let parts): findStoredParts(among: parts, of: source)
         case .seal: reenter(to: source) { $0.seal() }
@@ -334,6 +331,12 @@ extension ClusterNode {
     private func reenter(to source: ShardID, _ body: @escaping @Sendable (ShardCore) -> Void) {
         guard let shard = shard(source) else { return }
         shard.executor.loop.execute { shard.enter { $0.input { core, _ in body(core) } } }
+    }
+
+    /// Gives a shard an input once its loop has also served its connections.
+    private func reenterAfterPause(to id: ShardID, _ work: @escaping @Sendable (ShardCore, Instant) -> Void) {
+        guard let shard = shard(id) else { return }
+        shard.executor.loop.schedule(after: .milliseconds(1)) { shard.enter { $0.input(work) } }
     }
 
     /// Replies to another node's call.

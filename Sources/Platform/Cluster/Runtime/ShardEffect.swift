@@ -30,6 +30,8 @@ enum ShardEffect {
     case seal
     /// Call ``ShardCore/continueLocalMessages(at:)`` after the work that is already queued on the loop.
     case continueLocalMessages
+    /// Call ``ShardCore/continueRepeats(at:)`` after a pause.
+    case continueRepeats
     /// Set ``ShardCore/firstStoredPart`` for a snapshot with these parts.
     case findStoredParts(Range<UInt64>)
     /// The reconciliation with this recovered shard waits for format 25.

@@ -6,9 +6,13 @@ struct SoftRepeats {
     private static let period = 8
     /// By this tick a deposed leader of another shard, which would accept messages in vain, has stepped down.
     private static let settledTick = 16
+    /// The entities that repeat before the loop serves others. A placement group has over a thousand.
+    static let slice = 64
 
     /// The shards that may have missed a message.
     var lost: Set<ShardID> = []
+    /// The rest of the round in progress.
+    var waiting: ArraySlice<(EntityID, any EntityCommand)> = []
     private var ticks = 0
 
     /// Returns the shards to repeat to, or nil if nothing is due. The first tick only wakes the entities, so that they
@@ -25,12 +29,20 @@ struct SoftRepeats {
 
 extension ShardCore {
     func repeatSoftMessages(at clock: Instant) {
-        guard isLeading, overlay.format >= .v25, !areTimersPaused,
+        guard isLeading, overlay.format >= .v25, !areTimersPaused, softRepeats.waiting.isEmpty,
             let shards = softRepeats.tick(of: settings.id, among: settings.map.shardCount)
         else { return }
         let commands = cells.compactMap { id, resident in resident.kind.repeatCommand(shards).map { (id, $0) } }
-        for (id, command) in commands.sorted(by: { $0.0 < $1.0 }) {
+        softRepeats.waiting = commands.sorted { $0.0 < $1.0 }[...]
+        continueRepeats(at: clock)
+    }
+
+    func continueRepeats(at clock: Instant) {
+        guard isLeading else { return }
+        for _ in 0..<SoftRepeats.slice {
+            guard let (id, command) = softRepeats.waiting.popFirst() else { break }
             if let cell = active(id) { process(id, cell, .typed(command), ShardRecord(time: now(clock))) }
         }
+        if softRepeats.waiting.isEmpty { softRepeats.waiting = [] } else { effects.append(.continueRepeats) }
     }
 }
