@@ -45,7 +45,7 @@ public enum CallError: Error, Sendable, Equatable, CustomStringConvertible {
 
 /// An idempotency key: a repeated external request has one effect and gets the same reply.
 public struct RequestKey: Sendable, Hashable, WireValue {
-    /// Principal, method, path and the client's key.
+    /// Principal, method, path and the client's key. It must not start with `@`, which shards reserve.
     public let scope: String
     /// Hash of the body: the same scope with another body is refused.
     public let body: UInt64

@@ -41,6 +41,11 @@ struct RequestTable {
         let size = reply.reply.count + reply.key.scope.utf8.count
         order.append((reply.key.scope, size, time))
         bytes += size
+        trim(at: time)
+    }
+
+    /// Drops the replies that are too old or beyond the limits.
+    mutating func trim(at time: Instant) {
         while let oldest = order.first, isOver || time - oldest.time > Self.lifetime {
             order.removeFirst()
             bytes -= oldest.size
@@ -59,9 +64,11 @@ struct RequestTable {
     private var isOver: Bool { order.count > Self.limit || bytes > Self.byteLimit && order.count > 1 }
 }
 
-extension RequestTable: WireValue {
-    func encode(into writer: inout ByteWriter) {
-        writer.writeCount(order.count)
+extension RequestTable {
+    /// The number of entries in the encoding.
+    var count: Int { order.count }
+
+    func encodeEntries(into writer: inout ByteWriter) {
         for entry in order {
             // If a scope was cached again, its older entry has no reply and only its time is written.
             let known = kept[entry.scope].flatMap { $0.time == entry.time ? $0 : nil }
@@ -75,18 +82,14 @@ extension RequestTable: WireValue {
         }
     }
 
-    init(from reader: inout ByteReader) throws(WireError) {
-        let count = try reader.readCount(each: 10, limit: Self.limit)
-        for _ in 0..<count {
-            let scope = try reader.readString()
-            let time = try reader.readInstant()
-            guard try reader.readFlag() else { continue }
-            let body = try reader.read(UInt64.self)
-            let reply = try reader.readBytes()
-            keep(
-                .init(
-                    key: RequestKey(scope: scope, body: body), reply: reply, owner: try reader.read(UInt64.self)),
-                at: time)
-        }
+    /// Returns nil for an entry without a reply.
+    static func readEntry(
+        from reader: inout ByteReader
+    ) throws(WireError) -> (reply: ShardRecord.CachedReply, time: Instant)? {
+        let scope = try reader.readString()
+        let time = try reader.readInstant()
+        guard try reader.readFlag() else { return nil }
+        let key = RequestKey(scope: scope, body: try reader.read(UInt64.self))
+        return (.init(key: key, reply: try reader.readBytes(), owner: try reader.read(UInt64.self)), time)
     }
 }

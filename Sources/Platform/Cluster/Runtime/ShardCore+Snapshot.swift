@@ -8,6 +8,9 @@ struct SnapshotInSlices {
     let parts: Range<UInt64>
     let laterSeries: [Range<UInt64>]
     var writer: ByteWriter
+    /// The tables of cached replies still to encode, one in each slice, and the bytes between them and the entities.
+    var replies: [RequestTable]
+    var afterReplies: [UInt8]
     /// The entities still to encode, in ascending order.
     var left: ArraySlice<EntityID>
     /// The earlier states of entities that have changed since ``index``.
@@ -16,6 +19,8 @@ struct SnapshotInSlices {
     var large: [EntityID: AnyIterator<[UInt8]>] = [:]
     /// The pieces encoded so far of the next entity. They are buffered because their total length is written first.
     var pieces: [[UInt8]] = []
+
+    var isComplete: Bool { afterReplies.isEmpty && left.isEmpty }
 }
 
 /// Encoding and restoring a shard's committed state. The bytes are the same on every replica that has applied the same
@@ -32,11 +37,14 @@ extension ShardCore {
 
     private func sliced(through index: UInt64) -> SnapshotInSlices {
         var writer = ByteWriter(reserving: 1 << 12)
-        state.encode(into: &writer)
+        var end = ByteWriter(reserving: 1 << 12)
+        state.encodeStart(into: &writer)
+        state.encodeEnd(into: &end)
         let known = EntityID.sorted(packedEntities + cells.compactMap { $0.value.isCommitted ? $0.key : nil })
-        writer.writeCount(known.count)
+        end.writeCount(known.count)
         return SnapshotInSlices(
-            index: index, parts: state.archive.parts, laterSeries: state.laterSeries, writer: writer, left: known[...])
+            index: index, parts: state.archive.parts, laterSeries: state.laterSeries, writer: writer,
+            replies: state.requests.placedTables, afterReplies: end.take(), left: known[...])
     }
 
     /// Encodes the next slice. After the last one, passes the snapshot to the log.
@@ -45,16 +53,18 @@ extension ShardCore {
         // Keep the buffer uniquely referenced, or each slice would copy it.
         self.slices = nil
         write(into: &slices, bytes: Self.slice.bytes, entities: Self.slice.entities)
-        if slices.left.isEmpty {
+        if slices.isComplete {
             let state = CommittedState(
                 bytes: slices.writer.take(), parts: slices.parts, laterSeries: slices.laterSeries)
             return log.snapshot(state, slices.index)
         }
         self.slices = slices
-        effects.append(slices.pieces.isEmpty ? .continueSnapshot : .continueSnapshotLater)
+        effects.append(slices.pieces.isEmpty && slices.replies.isEmpty ? .continueSnapshot : .continueSnapshotLater)
     }
 
     private func write(into slices: inout SnapshotInSlices, bytes: Int, entities: Int) {
+        guard slices.replies.isEmpty else { return slices.replies.removeFirst().encodeEntries(into: &slices.writer) }
+        slices.writer.write(raw: exchange(&slices.afterReplies, with: []))
         let start = slices.writer.count
         let count = slices.left.count
         while let id = slices.left.first, slices.writer.count - start < bytes, count - slices.left.count < entities {
@@ -78,7 +88,7 @@ extension ShardCore {
     /// A hash of the committed state, for comparing replicas.
     var digest: ShardDigest {
         var slices = sliced(through: state.index)
-        while !slices.left.isEmpty { write(into: &slices, bytes: .max, entities: .max) }
+        while !slices.isComplete { write(into: &slices, bytes: .max, entities: .max) }
         return ShardDigest(
             shard: settings.id, index: state.index, hash: StableHash.of(slices.writer.bytes),
             hasCorrectIndexes: hasCorrectIndexes())

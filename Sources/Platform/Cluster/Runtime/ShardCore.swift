@@ -211,7 +211,8 @@ final class ShardCore {
         trace: TraceContext = .none, at clock: Instant
     ) {
         guard isLeading else { return refuse(slot, .notExecuted(.notHere)) }
-        if let key, replyFromCache(key, slot) { return settings.counts.countRepeat() }
+        let storedKey = key.map { ReplyCache.storedKey($0, of: entity, on: settings.id, in: settings.map) }
+        if let storedKey, replyFromCache(storedKey, slot) { return settings.counts.countRepeat() }
         guard pending.count < settings.pendingLimit else { return refuse(slot, .notExecuted(.overloaded)) }
         func wait() { self.wait(.init(input: input, key: key, slot: slot, trace: trace, tick: ticks), entity, clock) }
         if copy == nil, isOffline(entity) { return wait() }
@@ -233,8 +234,8 @@ final class ShardCore {
             return settle(entity, cell)
         }
         var record = ShardRecord(time: context.now)
-        if let key, !input.isRead {
-            record.kept = [.init(key: key, reply: decision.reply.encoded, owner: RequestTable.owner(entity))]
+        if let storedKey, !input.isRead {
+            record.kept = [.init(key: storedKey, reply: decision.reply.encoded, owner: RequestTable.owner(entity))]
         }
         if let error = objection(to: decision, of: entity, cell, keeping: record.kept.first?.reply.count ?? 0) {
             settle(entity, cell)

@@ -10,7 +10,7 @@ struct ShardState {
     /// The format of the records from here on. It changes at the same index on every replica.
     var format = FormatVersion.v23
     var streams = ShardStreams()
-    var requests = RequestTable()
+    var requests = ReplyCache()
     var archive = ShardArchive()
     /// Empty below format 24.
     var feed = ShardFeed()
@@ -35,8 +35,9 @@ struct ShardState {
         if case .archive(let change) = record.cause { apply(change) }
         streams.apply(record, map: map, planted: planted)
         for item in record.archived { archive.add(item.content, of: item.entity, at: record.time) }
-        requests.forget(record.forgotten)
+        requests.forget(record.forgotten, shardCount: map.shardCount)
         for kept in record.kept where planted != .forgetRequests { requests.keep(kept, at: record.time) }
+        if !record.kept.isEmpty { requests.trim(at: record.time) }
     }
 
     private mutating func apply(_ change: ArchiveChange) {
@@ -50,13 +51,18 @@ struct ShardState {
 
 /// The beginning of a snapshot; the entities follow.
 extension ShardState {
-    func encode(into writer: inout ByteWriter) {
+    /// Writes the part before ``ReplyCache/placedTables``.
+    func encodeStart(into writer: inout ByteWriter) {
         // The snapshot's version is the floor of its format.
         writer.write(UInt8(format.floor))
         writer.write(time)
         writer.write(epoch)
         writer.write(streams)
-        writer.write(requests)
+        requests.encodeStart(into: &writer)
+    }
+
+    /// Writes the part after those tables.
+    func encodeEnd(into writer: inout ByteWriter) {
         writer.write(archive)
         guard format >= .v24 else { return }
         writer.write(feed)
@@ -79,7 +85,7 @@ extension ShardState {
         time = try reader.readInstant()
         epoch = try reader.read(UInt64.self)
         streams = try reader.read()
-        requests = try reader.read()
+        requests = try ReplyCache(from: &reader)
         archive = try reader.read()
         guard format >= .v24 else { return }
         feed = try reader.read()
