@@ -2,6 +2,7 @@
 
 import asyncio
 import gc
+import traceback
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
 
@@ -9,7 +10,17 @@ from centre.floor import Floor, opened
 from centre.installation import Installation, installed
 from centre.meter import PROGRAMS, Meter, Usage
 from centre.recording import Recording
-from centre.settings import AT_ONCE, CHATS, MAILS, NODES, SECONDS, SETTLE_SECONDS, SUPERVISORS
+from centre.settings import (
+    AT_ONCE,
+    CHATS,
+    CYCLE_SECONDS,
+    MAILS,
+    NODES,
+    PAUSE_SECONDS,
+    SECONDS,
+    SETTLE_SECONDS,
+    SUPERVISORS,
+)
 from centre.tab import Tab
 from figures import Figure, percentile, progress
 from support.feed import sql
@@ -24,37 +35,51 @@ MEMBER_ENTRIES_TARGET = 5
 
 
 def measure_crowd(recording: Recording, size: int) -> list[Figure]:
-    with installed(size, recording.origin) as installation:
-        figures = asyncio.run(_run_phases(installation, recording))
-    return [replace(figure, name=f"centre.{size}.{figure.name}") for figure in figures]
+    """Shows each phase's results at once, and returns those so far if a phase fails."""
+    figures = []
+
+    def report(results: list[Figure]) -> None:
+        for figure in results:
+            figures.append(replace(figure, name=f"centre.{size}.{figure.name}"))
+            progress(figures[-1].as_text())
+
+    try:
+        with installed(size, recording.origin) as installation:
+            asyncio.run(_run_phases(installation, recording, report))
+    except Exception:
+        progress(traceback.format_exc())
+        report([Figure("aborted", 1, "runs", 0, is_guarantee=True)])
+    return figures
 
 
-async def _run_phases(installation: Installation, recording: Recording) -> list[Figure]:
+async def _run_phases(installation: Installation, recording: Recording, report: Callable[[list[Figure]], None]) -> None:
     async with opened(installation, recording) as floor:
         meter = Meter(installation.stack, floor.tally)
         await asyncio.sleep(SETTLE_SECONDS)
         empty = await meter.measure(asyncio.sleep(SECONDS / 4))
-        figures = _processor("empty", empty.rate, "ms/s")
-        figures += await _shift("shift_start", meter, empty, floor.start_shift, floor.desktops)
+        report(_processor("empty", empty.rate, "ms/s"))
+        report(await _shift("shift_start", meter, empty, floor.start_shift, floor.desktops))
         # A collection that visits thousands of tabs would add to the messages' delays.
         gc.freeze()
         progress("Phase idle")
         await asyncio.sleep(SETTLE_SECONDS)
-        idle = await meter.measure(asyncio.sleep(SECONDS))
-        figures += _idle_figures(floor, idle, empty)
-        figures += await _conversations("chat", meter, idle, floor.chat, CHATS)
+        idle = await meter.measure(asyncio.sleep(CYCLE_SECONDS))
+        report(_idle_figures(floor, idle, empty))
+        report([Figure(f"idle.memory.{name}", size, "MB") for name, size in meter.megabytes().items()])
+        # The last chat ends with the cycle.
+        arrivals = max(1, CYCLE_SECONDS - len(recording.chat) * PAUSE_SECONDS - SETTLE_SECONDS)
+        report(await _conversations("chat", meter, idle, floor.chat, CHATS, arrivals))
         if floor.delays:
-            figures += [Figure(f"chat.delay.p{rank}", percentile(floor.delays, rank), "ms") for rank in (50, 99)]
+            report([Figure(f"chat.delay.p{rank}", percentile(floor.delays, rank), "ms") for rank in (50, 99)])
         query = "SELECT count(*) FROM pg_stat_activity WHERE application_name LIKE 'tandem-apps%'"
-        figures.append(
-            Figure("postgresql.connections", int(sql(installation.stack, query)[0]), "connections", CONNECTIONS_TARGET)
-        )
-        figures += await _conversations("mail", meter, idle, floor.mail, MAILS)
-        figures += await _live(floor, meter, idle)
-        figures += [Figure(f"memory.{name}", size, "MB") for name, size in meter.megabytes().items()]
-        figures += await _shift("shift_change", meter, idle, floor.change_shift, floor.desktops[::5])
-        figures += await _single_changes(floor, meter)
-        return figures + [Figure(name, floor.tally[name], "in all") for name in ("rejected", "lost_sockets")]
+        (connections,) = await asyncio.to_thread(sql, installation.stack, query)
+        report([Figure("postgresql.connections", int(connections), "connections", CONNECTIONS_TARGET)])
+        report(await _conversations("mail", meter, idle, floor.mail, MAILS, SECONDS / 2))
+        report(await _live(floor, meter, idle))
+        report([Figure(f"memory.{name}", size, "MB") for name, size in meter.megabytes().items()])
+        report(await _shift("shift_change", meter, idle, floor.change_shift, floor.desktops[::5]))
+        report([Figure(name, floor.tally[name], "in all") for name in ("rejected", "lost_sockets")])
+        report(await _single_changes(floor, meter))
 
 
 def _processor(phase: str, milliseconds: Callable[[str], float], unit: str) -> list[Figure]:
@@ -80,6 +105,7 @@ def _idle_figures(floor: Floor, idle: Usage, empty: Usage) -> list[Figure]:
     return [
         Figure("idle.connected", connected, "desktops", size, is_minimum=True),
         Figure("idle.requests", 60 * idle.rate("polls") / size, "1/min each"),
+        Figure("idle.frames", 60 * idle.rate("sent_frames") / size, "1/min each"),
         Figure("idle.refused", idle.amounts["refused"], "requests", 0),
         Figure(
             "idle.link_bytes",
@@ -114,13 +140,13 @@ async def _shift(
 
 
 async def _conversations(
-    phase: str, meter: Meter, idle: Usage, replay: Callable[[int], Awaitable[None]], count: int
+    phase: str, meter: Meter, idle: Usage, replay: Callable[[int], Awaitable[None]], count: int, seconds: float
 ) -> list[Figure]:
     """Starts them on a fixed schedule, so that a slow server does not lower the load."""
     progress(f"Phase {phase}")
 
     async def arrive(number: int) -> None:
-        await asyncio.sleep(number * SECONDS / count)
+        await asyncio.sleep(number * seconds / count)
         await replay(number)
 
     async def load() -> None:
@@ -132,7 +158,7 @@ async def _conversations(
 async def _live(floor: Floor, meter: Meter, idle: Usage) -> list[Figure]:
     progress("Phase live")
     await _for_each(floor.open_live, floor.supervisors)
-    usage = await meter.measure(asyncio.sleep(SECONDS))
+    usage = await meter.measure(asyncio.sleep(SECONDS / 2))
     for supervisor in floor.supervisors:
         supervisor.close()
     return [

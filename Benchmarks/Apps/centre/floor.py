@@ -10,12 +10,11 @@ from collections.abc import AsyncIterator
 from centre.conversation import converse, learn_widget_ids, objects_with
 from centre.installation import Installation
 from centre.recording import Ids, Recording, Routine, Step, ids_of_offer
-from centre.tab import GaveUp, Network, Refused, Tab
+from centre.tab import FAILURES_SHOWN, GaveUp, Network, Refused, Tab
 from figures import progress
 
 # For one sign-in or conversation.
 LIMIT_SECONDS = 180
-FAILURES_SHOWN = 10
 ANY_MAIL = "email"
 # Desktops share HTTP connections, as behind a proxy, so that 5,000 fit within a limit of 20,000 open files.
 DESKTOPS_PER_NETWORK = 10

@@ -62,4 +62,9 @@ def installed(size: int, origin: str) -> Iterator[Installation]:
         # Ids start with the division, and those in a recording must be valid in every installation.
         centre.division = "bench"
         with Mail(centre, "Orders") as mailbox:
-            yield Installation(centre, mailbox, size)
+            try:
+                yield Installation(centre, mailbox, size)
+            except Exception:
+                for name, tail in stack.log_tails().items():
+                    progress(f"The end of {name}:\n{tail}")
+                raise

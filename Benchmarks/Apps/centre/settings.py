@@ -6,10 +6,12 @@ SIZES = sorted(set(settings("AGENTS", [500, 5_000])))
 QUEUES = setting("QUEUES", 200)
 MEMBERSHIPS = min(10, QUEUES)
 NODES = setting("NODES", 3)
-# The length of a phase, and of the recording of idle pages. The desktop's slowest poll comes once in this time.
+# The length of the recording of idle pages. The desktop's slowest poll comes once in this time.
 SECONDS = setting("SECONDS", 120)
-CHATS = setting("CHATS", 120)
-MAILS = setting("MAILS", 60)
+# The phases idle and chat. Each agent's stream and token are renewed once in 300 s, in a wave like the shift's start.
+CYCLE_SECONDS = setting("CYCLE_SECONDS", 300)
+CHATS = setting("CHATS", CYCLE_SECONDS)
+MAILS = setting("MAILS", 30)
 SUPERVISORS = setting("SUPERVISORS", 10)
 # The agents who sign in at the same time, and the customers of saturated routing.
 AT_ONCE = setting("AT_ONCE", 200)

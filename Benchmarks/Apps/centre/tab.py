@@ -14,6 +14,7 @@ import aiohttp
 
 from centre.recording import OPEN_SOCKET, PLACEHOLDER, SEND_FRAME, Action, Ids, fill
 from centre.settings import SECONDS
+from figures import progress
 from raw_http import RawClient
 from support.ports import new_client_address
 
@@ -21,11 +22,14 @@ from support.ports import new_client_address
 ATTEMPT_PAUSES = (0, 0.3, 0.8, 2, 4)
 LONGEST_PAUSE = 5
 REQUEST_SECONDS = 20
+SIGN_IN_SECONDS = 180
+FAILURES_SHOWN = 10
 NO_RESPONSE = 0
 REFUSALS = (NO_RESPONSE, 429, 502, 503, 504)
 
 # The frames that a new socket needs again.
 GREETING = re.compile(r'\{"type":"(hello|push|watch|refresh(?=.*"(?:agent|status)"))"')
+OPENING = re.compile(r'\{"type":"(hello|push|pong)"')
 COOKIE = re.compile(rb"set-cookie: ([^;]+)", re.IGNORECASE)
 RETRY_AFTER = re.compile(rb"retry-after: (\d+)", re.IGNORECASE)
 
@@ -71,6 +75,9 @@ class Tab:
                 self._has_news.clear()
                 await self._has_news.wait()
             if action.method == SEND_FRAME:
+                # A page has nothing else to send before it is connected.
+                if not OPENING.match(action.body):
+                    await self.is_ready.wait()
                 await self._send(fill(action.body, self.ids))
             elif action.method != OPEN_SOCKET:
                 await self._request(action, counter)
@@ -87,6 +94,8 @@ class Tab:
         while self._background:
             self._background.popitem()[1].cancel()
         self.is_ready.clear()
+        self._socket = None
+        self._greetings.clear()
         self._network.http.close()
 
     async def _poll(self, actions: list[Action], counter: str) -> None:
@@ -110,7 +119,7 @@ class Tab:
         requested = 0
         for pause in ATTEMPT_PAUSES:
             if pause:
-                await asyncio.sleep(max(pause, min(requested, LONGEST_PAUSE)))
+                await asyncio.sleep(max(pause, min(requested, LONGEST_PAUSE) * random.uniform(1, 1.5)))
             status, head, content = await self._attempt(action.method, path, body, fields)
             self._tally[counter] += 1
             self._tally[f"{counter}.bytes"] += len(content)
@@ -119,6 +128,8 @@ class Tab:
                     self.credentials["Cookie"] = cookie[1].decode()
                 self._publish((gzip.decompress(content) if content.startswith(b"\x1f\x8b") else content).decode())
                 return
+            if self._tally["refused"] + self._tally["rejected"] < FAILURES_SHOWN:
+                progress(f"{action.method} {path}: {status} {content[:300]!r}")
             if status in REFUSALS:
                 self._tally["refused"] += 1
             else:
@@ -132,7 +143,7 @@ class Tab:
     async def _attempt(self, method: str, path: str, body: str, fields: dict[str, str]) -> tuple[int, bytes, bytes]:
         lines = "".join(f"{name}: {value}\r\n" for name, value in fields.items())
         try:
-            async with asyncio.timeout(REQUEST_SECONDS):
+            async with asyncio.timeout(SIGN_IN_SECONDS if (method, path) == ("POST", "/session") else REQUEST_SECONDS):
                 return await self._network.http.exchange(method, path, body, lines)
         except (TimeoutError, ConnectionError, asyncio.IncompleteReadError):
             return NO_RESPONSE, b"", b""
@@ -143,6 +154,7 @@ class Tab:
         if self._socket is not None:
             with contextlib.suppress(ConnectionError):
                 await self._socket.send_str(frame)
+                self._tally["sent_frames"] += 1
 
     async def _stay_connected(self, path: str) -> None:
         connector = aiohttp.TCPConnector(local_addr=(self._network.address, 0))

@@ -19,11 +19,12 @@ import psutil
 from chat.ledger import Direction, Ledger, Route
 from chat.parties import Conversation, Party, Run
 from chat.teams import CHATS_PER_AGENT, Team, connect_through_apps, connect_to_cluster, create_team
-from figures import Figure, percentile, progress, setting
+from figures import Figure, percentile, progress, setting, settings
 from support.centre import Centre
 from support.stack import Stack
 
-AGENTS = setting("AGENTS", 250)
+# The part `centre`, which imports this package, takes several sizes.
+AGENTS = min(settings("AGENTS", [250]))
 INTERVAL = setting("INTERVAL", 20)
 NODES = setting("NODES", 3)
 SECONDS = setting("SECONDS", 100)
