@@ -69,6 +69,7 @@ export class Chat {
       hasMessages: this.messages.length + this.saved.outbox.length > 0,
       isReconnecting: this.sender.isFailing || this.session?.isReconnecting === true,
       isDelayed: this.sender.isServerFailing || this.session?.isServerFailing === true,
+      isBusy: this.sender.isDeferred,
       hasExpired: this.hasExpired,
       hasOffer: this.offer !== undefined,
     });

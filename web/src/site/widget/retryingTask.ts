@@ -14,6 +14,7 @@ export class RetryingTask {
   private mustWait = false;
   private failures = 0;
   private lastStatus = 0;
+  private wasOverload = false;
   private timer?: number;
 
   constructor(
@@ -29,6 +30,11 @@ export class RetryingTask {
   /** Whether it keeps failing because of the service, and not of the visitor's connection. */
   get isServerFailing(): boolean {
     return this.isFailing && this.lastStatus >= 500;
+  }
+
+  /** Whether the server has put off the last attempt because it is busy. */
+  get isDeferred(): boolean {
+    return this.failures > 0 && this.wasOverload;
   }
 
   run(): void {
@@ -66,6 +72,7 @@ export class RetryingTask {
   private retryLater(error: ApiError): void {
     this.failures += 1;
     this.lastStatus = error.status;
+    this.wasOverload = error.isOverload;
     this.isRequested = true;
     this.mustWait = error.status === 429 || error.isOverload;
     const delay = Math.max(error.retryAfterMs * (1 + Math.random() / 2), backoffMs(this.failures, Math.random()));

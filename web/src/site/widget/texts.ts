@@ -34,6 +34,7 @@ export const texts = {
 
   reconnecting: "Reconnecting… Your messages will be sent when you are back online.",
   title: "Chat",
+  busyStatus: "Very busy",
   delayed: "Temporarily unavailable",
   outageInChat: "We have a technical problem. You can keep chatting, but files have to wait.",
   outageInFlow: "We have a technical problem. Our assistant will continue as soon as it is fixed.",
@@ -41,6 +42,7 @@ export const texts = {
   outageBeforeChat: "We have a technical problem and cannot start new chats right now. Please try again shortly.",
   outageForFiles: "Files cannot be sent right now. Remove them to send your text, or try again shortly.",
   busy: "We are very busy right now. Please try again in a moment.",
+  busyWithUnsent: "We are very busy right now. Keep this page open: we will send your messages as soon as we can.",
   serviceDown: "We have a technical problem. Please try again shortly.",
   leaveMessage: (closedMessage: string): string => `${closedMessage}\nYou can still leave us a message.`,
   expired: "Your earlier conversation has expired. You can start a new one.",

@@ -12,6 +12,8 @@ export interface Situation {
   isReconnecting: boolean;
   /** Whether the server responds, but cannot take or return messages. */
   isDelayed: boolean;
+  /** Whether a message waits because the server is overloaded. */
+  isBusy: boolean;
   hasExpired: boolean;
   /** Whether an accepted offer replaces the choice of a topic. */
   hasOffer: boolean;
@@ -53,7 +55,8 @@ function statusLines(settings: Settings, status: Status): string[] {
   }
 }
 
-function outageNotice({ settings, session, status, isDelayed }: Situation): string | undefined {
+function outageNotice({ settings, session, status, isDelayed, isBusy }: Situation): string | undefined {
+  if (isBusy) return texts.busyWithUnsent;
   if (isDelayed) return texts.outageWithUnsent;
   if (!(session === "none" ? settings.degraded : status.degraded)) return undefined;
   if (status.state === "new" || status.state === "ended") return texts.outageBeforeChat;
@@ -81,7 +84,8 @@ export function screen(situation: Situation): Screen {
   else if (showsClosed) notice = isChat ? settings.closedMessage : texts.leaveMessage(settings.closedMessage);
   else if (hasExpired) notice = texts.expired;
 
-  const lines = outage && status.state === "new" ? [texts.delayed] : statusLines(settings, status);
+  const delay = situation.isBusy ? texts.busyStatus : texts.delayed;
+  const lines = outage && status.state === "new" ? [delay] : statusLines(settings, status);
   return {
     stage,
     statusLines: stage === "loading" ? [texts.loading] : lines,
