@@ -9,12 +9,15 @@ import pytest
 from playwright.sync_api import expect
 
 from support.api import Api, is_ready, refused
+from support.centre import Centre
+from support.engagement import Engagement
 from support.fixtures import own_stack
 from support.health import Health
 from support.instance import Instance
 from support.postgres_session import PostgresSession
+from support.tracked_shop import TrackedShop
 from support.visitor import message
-from support.waiting import until
+from support.waiting import until, until_equal
 from support.widget_page import WidgetPage
 
 stack = own_stack()
@@ -91,13 +94,34 @@ def test_the_widget_says_why_it_waits_and_loses_no_message(stack, instance, cent
         direct.send("Hello", wait=False)
         asking.start_button.click()
         expect(asking.panel).to_contain_text("We are very busy right now")
-        expect(direct.panel).to_contain_text("Keep this page open")
+        expect(direct.panel).to_contain_text("We are very busy right now. Keep this page open")
 
     (waiting,) = until(lambda: centre.admin.get("/conversations", queue=queue)["items"], "the chat")
     sent = until(lambda: centre.admin.get(f"/conversations/{waiting['id']}/messages")["items"], "its message")
     assert [item["text"] for item in sent] == ["Hello"]
     asking.start_button.click()
     expect(asking.composer).to_be_visible()
+
+
+def test_refused_tracking_events_follow_the_visitor_to_the_next_page(stack, instance, centre, people, site):
+    engagement = Engagement(Centre(stack, site.origin, instance.url))
+    shop = TrackedShop(engagement, people, site)
+    visitor = shop.browser()
+
+    with overloaded(stack, instance, centre.abandoned()):
+        visitor.go("/?utm_source=newsletter")
+        # Playwright delivers events only during a call.
+        until(lambda: visitor.page.title() and len(visitor.requests) > 1, "the script to repeat its request")
+        visitor.go("/tents")
+
+    visitor.page.evaluate("TandemTracking.track('done')")
+    [visit] = until(engagement.visits, "the visit")
+    until_equal(
+        lambda: [fields.get("path", type) for type, fields in shop.events(visit) if type != "idle"],
+        ["/", "/tents", "done"],
+    )
+    assert visit["attributes"]["utmSource"] == "newsletter"
+    assert visitor.page.evaluate("Object.keys(sessionStorage).filter((key) => key.startsWith('tandem_events'))") == []
 
 
 def test_a_stalled_upload_is_no_load(stack, instance):

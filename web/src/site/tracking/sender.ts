@@ -1,4 +1,5 @@
 import { randomId } from "../widget/logic/randomId";
+import type { Backlog, Batch } from "./backlog";
 import { attempt, report, withRetries } from "./http";
 import type { Receipt, VisitEvent } from "./protocol";
 
@@ -6,12 +7,8 @@ const maxEventsPerBatch = 20;
 /** In UTF-16 units. In UTF-8 it stays below the 64 KB that the server and a `keepalive` request allow. */
 const maxBatchLength = 15_000;
 const maxWaitingBatches = 10;
-
-interface Batch {
-  visitor: string;
-  requestId: string;
-  events: VisitEvent[];
-}
+/** Saved batches that are also sent, in case no page follows. The server recognizes only the last four repetitions. */
+const maxRepeatedBatches = 2;
 
 /** Sends events in order, one request at a time. Those that occur meanwhile form the next batch. */
 export class Sender {
@@ -22,10 +19,14 @@ export class Sender {
   private open?: Batch;
   private inFlight?: Batch;
   private last?: Batch;
+  /** True from a failed request until no batch waits. */
+  private isBehind = false;
 
   /** `context` returns the fields that each request adds to its batch. Nothing is sent before `start` resolves. */
   constructor(
     private readonly url: string,
+    private readonly origin: object,
+    private readonly backlog: Backlog,
     start: Promise<unknown>,
     private readonly context: () => object,
     private readonly onReceipt: (receipt: Receipt, visitor: string) => void,
@@ -44,7 +45,7 @@ export class Sender {
     if (open?.visitor === visitor && fits) {
       open.events = events;
     } else if (this.waiting.length < maxWaitingBatches) {
-      this.open = { visitor, requestId: randomId(), events: [event] };
+      this.open = { visitor, requestId: randomId(), events: [event], origin: this.origin };
       this.enqueue(this.open);
     }
   }
@@ -54,13 +55,29 @@ export class Sender {
     if (this.last && this.waiting.every((batch) => batch === this.last)) this.enqueue({ ...this.last });
   }
 
-  /** Sends everything at once, because the page is about to be left. */
+  /** Continues with the batches that the previous page could not deliver. */
+  resume(visitor?: string): void {
+    for (const batch of this.backlog.take(visitor)) {
+      this.isBehind = true;
+      this.enqueue(batch);
+    }
+  }
+
+  /** Sends everything at once as the page is left, or saves it for the next page if requests are failing. */
   flush(): void {
-    for (const batch of this.waiting) if (batch !== this.inFlight) void this.post(batch);
-    this.discard();
+    const isSaved = this.isBehind && this.backlog.save(this.waiting);
+    const batches = isSaved ? this.waiting.slice(0, maxRepeatedBatches) : this.waiting;
+    for (const batch of batches) if (batch !== this.inFlight) void this.post(batch);
+    this.clear();
   }
 
   discard(): void {
+    this.backlog.take();
+    this.clear();
+  }
+
+  private clear(): void {
+    this.isBehind = false;
     this.waiting = [];
     this.open = undefined;
     this.last = undefined;
@@ -79,11 +96,13 @@ export class Sender {
       this.inFlight = batch;
       const response = await this.post(batch);
       this.inFlight = undefined;
+      if (!response?.ok && isWanted()) this.isBehind = true;
       return response;
     };
     const receipt = await withRetries<Receipt>(send, isWanted).catch(report);
     if (!isWanted()) return;
     this.waiting.shift();
+    if (this.isIdle) this.isBehind = false;
     if (receipt) this.onReceipt(receipt, batch.visitor);
   }
 

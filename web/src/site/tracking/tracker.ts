@@ -1,4 +1,5 @@
 import { chatLink, chatReadyEvent } from "../widget/trackingLink";
+import { Backlog } from "./backlog";
 import { VisitorCookie } from "./cookie";
 import { isEmail, isIdentifier, withinLimits } from "./events";
 import { attempt, report, withRetries } from "./http";
@@ -37,10 +38,10 @@ export class Tracker implements PageListener {
       window.addEventListener(chatReadyEvent, resolve);
       setTimeout(resolve, !chatLink() && document.querySelector("script[data-deployment]") ? widgetWaitMs : 0);
     });
-    const context = () => ({ consent: this.consent ?? false, canChat: chatLink()?.canChat() ?? false, origin });
+    const context = () => ({ consent: this.consent ?? false, canChat: chatLink()?.canChat() ?? false });
     this.cookie = new VisitorCookie(site, settings);
     this.offers = new OfferPresenter(tag, (type, attributes) => this.record(type, attributes));
-    this.sender = new Sender(`${url}/events`, widget, context, (receipt, visitor) => {
+    this.sender = new Sender(`${url}/events`, origin, new Backlog(site), widget, context, (receipt, visitor) => {
       if (visitor !== this.visitor) return;
       this.visit = { token: receipt.visit, visitor };
       this.offers.receive(receipt, this.sender.isIdle);
@@ -48,7 +49,9 @@ export class Tracker implements PageListener {
     window.addEventListener(chatReadyEvent, () => this.visitor && this.sender.repeat());
     window.addEventListener("pagehide", () => {
       this.onNavigation();
-      this.sender.flush();
+      // Another tab may have withdrawn the consent.
+      if (this.visitor) this.sender.flush();
+      else if (!this.sender.isIdle) this.sender.discard();
     });
     watchPage(settings, this);
   }
@@ -91,6 +94,7 @@ export class Tracker implements PageListener {
     if (page === this.page || !this.visitor) return;
     this.leavePage();
     this.page = page;
+    this.sender.resume(this.visitor);
     this.record("pageView", { path: location.pathname, title: document.title });
     if (query) this.record("search", { query });
   }
