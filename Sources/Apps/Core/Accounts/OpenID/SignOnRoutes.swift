@@ -43,8 +43,8 @@ struct SignOnRoutes: Sendable {
     let sessions: Sessions
     let providers: ConfigurationStore<IdentityProvider>
     let discovered = ExpiringCache<String, ProviderConnection>(lifetime: 300, capacity: 100)
-    /// A whole shift can sign in from one address.
-    let requests = RateLimiter(2_000, per: 300, of: "sign-in requests from this address")
+    /// A whole shift can sign in from one address, with two requests for each person.
+    let requests = RateLimiter(20_000, per: 300, of: "sign-in requests from this address")
 
     private var services: Services { users.services }
 
