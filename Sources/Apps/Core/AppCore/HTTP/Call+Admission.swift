@@ -18,8 +18,11 @@ extension Call {
         }
         defer { pass?.end() }
         guard kind != .ongoing else { return try await handler() }
+        // A node's pool serves the newest first, so a request that was overtaken once would wait until its timeout.
+        // These times exceed every timeout, which makes the order of the classes strict.
+        let nodeYieldTime = Duration.seconds(kind == .newWork ? 600 : 1_200)
         return try await Database.$yieldTime.withValue(kind.yieldTime) {
-            try await APIClient.$yieldTime.withValue(kind.yieldTime) { try await handler() }
+            try await APIClient.$yieldTime.withValue(nodeYieldTime) { try await handler() }
         }
     }
 }
