@@ -7,7 +7,8 @@ struct ProxySite {
         \(MachineFiles.header)
         upstream tandem_apps {
         \(upstream)
-            keepalive 32;
+            # An overloaded instance refuses requests in bursts. Their connections must stay open for the retries.
+            keepalive 512;
             keepalive_timeout 20s;
         }
 
