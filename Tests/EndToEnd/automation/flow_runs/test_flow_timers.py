@@ -89,7 +89,7 @@ def test_a_late_secret_is_concealed_and_does_not_answer_the_next_question(stack,
 def test_a_secret_that_comes_two_days_late_is_concealed_from_the_new_run(stack, centre, threading_hours):
     chat = miss_a_secret(stack, centre, step("end", "end"), threadingHours={"message": threading_hours})
     chat.ended("completed")
-    stack.advance(days=2)
+    stack.advance(hours=48)
 
     assert (chat.visitor.say("hunter two") == chat.conversation) == bool(threading_hours)
 
@@ -99,7 +99,7 @@ def test_a_secret_that_comes_two_days_late_is_concealed_from_the_new_run(stack, 
 def test_a_new_conversation_long_after_a_missed_secret_is_readable(stack, centre):
     chat = miss_a_secret(stack, centre, step("end", "end"))
     chat.ended("completed")
-    stack.advance(days=4)
+    stack.advance(hours=96)
 
     chat.send("Hello")
 
