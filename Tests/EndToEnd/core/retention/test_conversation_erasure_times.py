@@ -107,14 +107,15 @@ def test_an_erased_widget_session_accepts_no_message_while_the_applications_lag(
 def test_a_widget_session_keeps_a_newer_conversation_without_the_visitors_details(stack, centre):
     queue, marker = centre.queue(threadingHours={"message": 0}), new_marker()
     visitor = centre.visitor(centre.deployment(queue, mode="messaging"), name=marker)
-    stack.admin.put(f"/conversations/{visitor.say('Secret')}/customer", {"customer": centre.customer("Zoe")})
-    customer = end_conversation(centre, queue)
-    newer = visitor.say("Another matter")
-    stack.admin.post(f"/conversations/{newer}/abandon")
-    centre.wait_for_state(newer, "ended")
+    for text in ("Secret", "Another matter"):
+        conversation = visitor.say(text)
+        stack.admin.post(f"/conversations/{conversation}/abandon")
+        centre.wait_for_state(conversation, "ended")
+    earlier, customer = centre.conversations(queue, 2)[0], centre.customer("Zoe")
+    stack.admin.put(f"/conversations/{earlier}/customer", {"customer": customer})
     assert "web_sessions" in traces(stack, marker)
 
-    wait_for_erasure(stack.admin, stack.admin.delete(customer))
+    wait_for_erasure(stack.admin, stack.admin.delete(f"/customers/{customer}"))
 
     assert visitor.texts() == ["Another matter"]
     assert "web_sessions" not in traces(stack, marker)
