@@ -92,6 +92,13 @@ class Nodes:
         line = f"\ntandem_history_conversations {count}\n"
         until(lambda: line in self.apis["n1"].http.get("/metrics").text, f"{count} evicted conversations")
 
+    def wait_until_idle(self, count: int) -> None:
+        """Waits until every node has this many customers, identifiers and threads on disk."""
+        line = f"\ntandem_history_idle_entities {count}\n"
+        until(
+            lambda: all(line in api.http.get("/metrics").text for api in self.apis.values()), f"{count} idle entities"
+        )
+
     def backup(self, verb: str, folder: Path, *options: str) -> None:
         """Runs `tandemctl backup` with the files in `folder`."""
         token = sign_token(self.directory, "test", ["admin"], ["*"])

@@ -1,21 +1,11 @@
 """Customers, identifiers and threads on the disks of real nodes."""
 
-import re
-
 from support.api import refused
 from support.nodes import Nodes
 from support.waiting import until, until_equal
 
 SECRET = "zq7idle41"
 ADDRESS = f"{SECRET}@example.org"
-
-
-def wait_until_on_disk(nodes, count):
-    def counts():
-        pages = [api.http.get("/metrics").text for api in nodes.apis.values()]
-        return {int(re.search(r"^tandem_history_idle_entities (\d+)$", page, re.M)[1]) for page in pages}
-
-    until_equal(counts, {count})
 
 
 def holders(api, address, **headers):
@@ -36,7 +26,7 @@ def test_customers_on_disk_survive_damage_and_are_merged_restored_and_erased(tmp
         zoe = api.post("/customers", {"name": SECRET, "emails": [ADDRESS], "attributes": attributes})["id"]
         twin, bob = (api.post("/customers", {"emails": [f"{name}@example.org"]})["id"] for name in ("twin", "bob"))
         path = f"/customers/{zoe}"
-        wait_until_on_disk(nodes, 6)
+        nodes.wait_until_idle(6)
         until_equal(lambda: len(list(nodes.directory.rglob("*-0003*.arc"))), 3)
         nodes.kill(*nodes.names)
         assert files_with_secret(nodes)
@@ -47,7 +37,7 @@ def test_customers_on_disk_survive_damage_and_are_merged_restored_and_erased(tmp
 
         api.post(f"{path}/merge", {"customer": twin})
         until_equal(lambda: sorted(api.get(path)["emails"]), ["twin@example.org", ADDRESS])
-        wait_until_on_disk(nodes, 6)
+        nodes.wait_until_idle(6)
         assert {item["kind"]: item.get("count") for item in api.get("/storage")["items"]}["customers"] == 3
         nodes.backup("create", tmp_path)
 
@@ -55,13 +45,13 @@ def test_customers_on_disk_survive_damage_and_are_merged_restored_and_erased(tmp
         until(lambda: api.get(operation)["state"] == "awaitingBackup", "the purge", 90)
         refused(api.request("GET", f"/customers/{twin}"), 404)
         assert holders(api, "bob@example.org") == [bob]
-        wait_until_on_disk(nodes, 2)
+        nodes.wait_until_idle(2)
         nodes.kill(*nodes.names)
         assert files_with_secret(nodes) == []
 
     with Nodes(1, shards=2, evictAfterSeconds=0) as nodes:
         nodes.backup("restore", tmp_path, "--yes")
-        wait_until_on_disk(nodes, 6)
+        nodes.wait_until_idle(6)
         assert holders(nodes.apis["n1"], ADDRESS) == [zoe]
         assert nodes.apis["n1"].get(path)["attributes"] == attributes
 
@@ -91,3 +81,18 @@ def test_a_returning_customer_is_recognized_and_continues_the_thread():
 
         changed = api.request("PATCH", f"/customers/{bob}", {"emails": [ADDRESS]})
         assert set(holders(api, ADDRESS, **{"Tandem-Position": changed.headers["Tandem-Position"]})) == {zoe, bob}
+
+
+def test_keys_at_rest_survive_snapshots_and_are_erased():
+    with Nodes(1, shards=1, evictAfterSeconds=0) as nodes:
+        api = nodes.apis["n1"]
+        paths = [f"/customers/{api.post('/customers', {'name': name})['id']}" for name in ("Ann", "Bob", "Cat")]
+        for path in paths:
+            api.post(f"{path}/journey", {"type": "visit", "attributes": {"page": path}})
+        # A purge leaves only a snapshot, from which the keys are restored at rest.
+        for path in paths[:2]:
+            operation = f"/cluster/operations/{api.delete(path)['id']}"
+            until_equal(lambda operation=operation: api.get(operation)["state"], "done", 90)
+            nodes.kill("n1")
+            nodes.start("n1")
+        assert [event["attributes"] for event in api.get(f"{paths[2]}/journey")["items"]] == [{"page": paths[2]}]
