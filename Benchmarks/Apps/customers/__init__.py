@@ -1,12 +1,13 @@
 """A node's resident memory for CUSTOMERS (1,000,000) idle customers, compared with BASE.
 
 Each customer has a name, a mail address and an external id. The node's clock advances by a day after each hundredth of
-them, as if they had come over months. Memory is read SECONDS (60) after the last, and as long after a restart.
-The node has SHARDS (64) shards.
+them, as if they had come over months. Memory is read SECONDS (60) after each half, and after a restart.
+The node has SHARDS (64) shards. With KEYS=1, each customer also has an encryption key, as after a backup.
 """
 
 import asyncio
 import json
+import os
 import time
 
 import psutil
@@ -18,7 +19,8 @@ from support.nodes import Nodes
 from support.tokens import sign_token
 
 CLIENTS = 64
-DAYS = 100
+DAYS = 50
+SEALED_EVENT = json.dumps({"type": "visit", "attributes": {"page": "/"}})
 MEMORY_TARGET = 0.25
 
 
@@ -34,10 +36,9 @@ def _measure() -> list[Figure]:
         token = sign_token(nodes.directory, "load", ["integration"], ["*"])
         empty = _settled_memory(nodes)
         progress(f"Creating {count:,} customers")
-        sample = []
-        for day in range(DAYS):
-            sample += asyncio.run(_create(node.url, token, range(day, count, DAYS)))[:1]
-            nodes.advance(86_400)
+        sample = _fill(nodes, token, range(count // 2))
+        half = _settled_memory(nodes)
+        sample += _fill(nodes, token, range(count // 2, count))
         sizes = {"idle": _settled_memory(nodes)}
         nodes.kill("n1")
         nodes.start("n1")
@@ -49,7 +50,16 @@ def _measure() -> list[Figure]:
     for state, size in sizes.items():
         figures.append(Figure(f"customers.{state}.memory", size / 1e6, "MB"))
         figures.append(Figure(f"customers.{state}.memory_for_each", (size - empty) / count, "bytes"))
-    return figures
+    return [*figures, Figure("customers.memory_for_each_further", (sizes["idle"] - half) / (count / 2), "bytes")]
+
+
+def _fill(nodes: Nodes, token: str, numbers: range) -> list[str]:
+    """Creates customers over `DAYS` days, and returns the id of one from each day."""
+    sample = []
+    for day in range(DAYS):
+        sample += asyncio.run(_create(nodes.apis["n1"].url, token, numbers[day::DAYS]))[:1]
+        nodes.advance(86_400)
+    return sample
 
 
 def _settled_memory(nodes: Nodes) -> int:
@@ -67,6 +77,8 @@ async def _create(url: str, token: str, numbers: range) -> list[str]:
             identifiers = {"emails": [f"c{number}@customer.example"], "externalIds": [f"k{number}"]}
             created = await node.call("POST", "/customers", json.dumps({"name": f"Customer {number}", **identifiers}))
             ids.append(json.loads(created)["id"])
+            if os.environ.get("KEYS") == "1":
+                await node.call("POST", f"/customers/{ids[-1]}/journey", SEALED_EVENT)
 
     await asyncio.gather(*(client() for _ in range(CLIENTS)))
     node.close()
