@@ -77,5 +77,5 @@ def test_the_key_file_keeps_the_key_of_an_unreadable_conversation(tmp_path):
         until(lambda: next(nodes.directory.rglob("*-0002*.arc"), None), "the file").unlink()
         until(lambda: any(api.request("GET", f"/conversations/{id}").status_code == 503 for id in ids), "a failure")
 
-        cursor = api.get("/backup/keys")["nextCursor"]
-        assert len(api.get("/backup/keys", cursor=cursor)["items"]) == len(ids)
+        cursor = api.get("/cluster/backups/keys")["nextCursor"]
+        assert len(api.get("/cluster/backups/keys", cursor=cursor)["items"]) == len(ids)
