@@ -1,14 +1,16 @@
 """A node's resident memory for CUSTOMERS (1,000,000) idle customers, compared with BASE.
 
 Each customer has a name, a mail address and an external id. The node's clock advances by a day after each hundredth of
-them, as if they had come over months. Memory is read SECONDS (60) after each half, and after a restart.
-The node has SHARDS (64) shards. With KEYS=1, each customer also has an encryption key, as after a backup.
+them, as if they had come over months. Memory is read SECONDS (60) after the eviction of each half, and after
+a restart. The node has SHARDS (64) shards. With KEYS=1, each customer also has an encryption key, as after a backup.
 """
 
 import asyncio
 import json
 import os
+import re
 import time
+from typing import NamedTuple
 
 import psutil
 
@@ -21,7 +23,15 @@ from support.tokens import sign_token
 CLIENTS = 64
 DAYS = 50
 SEALED_EVENT = json.dumps({"type": "visit", "attributes": {"page": "/"}})
+IDLE_ENTITIES = re.compile(r"^tandem_history_idle_entities .*", re.MULTILINE)
+SWEEP_SECONDS = 7
 MEMORY_TARGET = 0.25
+
+
+class Memory(NamedTuple):
+    resident: int
+    # Without the program's own pages, which the kernel drops and reads again at any time.
+    heap: int
 
 
 def run() -> list[Figure]:
@@ -46,11 +56,14 @@ def _measure() -> list[Figure]:
         # A node that had dropped its customers would have the best result.
         for customer in sample:
             node.get(f"/customers/{customer}")
-    figures = [Figure("customers.none.memory", empty / 1e6, "MB")]
+    figures = [Figure("customers.none.memory", empty.resident / 1e6, "MB")]
     for state, size in sizes.items():
-        figures.append(Figure(f"customers.{state}.memory", size / 1e6, "MB"))
-        figures.append(Figure(f"customers.{state}.memory_for_each", (size - empty) / count, "bytes"))
-    return [*figures, Figure("customers.memory_for_each_further", (sizes["idle"] - half) / (count / 2), "bytes")]
+        figures.append(Figure(f"customers.{state}.memory", size.resident / 1e6, "MB"))
+        figures.append(Figure(f"customers.{state}.memory_for_each", (size.heap - empty.heap) / count, "bytes"))
+    return [
+        *figures,
+        Figure("customers.memory_for_each_further", (sizes["idle"].heap - half.heap) / (count / 2), "bytes"),
+    ]
 
 
 def _fill(nodes: Nodes, token: str, numbers: range) -> list[str]:
@@ -59,12 +72,23 @@ def _fill(nodes: Nodes, token: str, numbers: range) -> list[str]:
     for day in range(DAYS):
         sample += asyncio.run(_create(nodes.apis["n1"].url, token, numbers[day::DAYS]))[:1]
         nodes.advance(86_400)
+    _wait_for_eviction(nodes)
     return sample
 
 
-def _settled_memory(nodes: Nodes) -> int:
+def _wait_for_eviction(nodes: Nodes) -> None:
+    """Returns when the number of entities on disk stops rising. A build without eviction has no such metric."""
+    before = None
+    while (count := IDLE_ENTITIES.findall(nodes.apis["n1"].http.get("/metrics").text)) != before:
+        before = count
+        nodes.advance(3_600)
+        time.sleep(SWEEP_SECONDS)
+
+
+def _settled_memory(nodes: Nodes) -> Memory:
     time.sleep(setting("SECONDS", 60))
-    return psutil.Process(nodes.pid("n1")).memory_info().rss
+    sizes = psutil.Process(nodes.pid("n1")).memory_info()
+    return Memory(sizes.rss, sizes.rss - sizes.shared)
 
 
 async def _create(url: str, token: str, numbers: range) -> list[str]:
