@@ -43,11 +43,11 @@ def stream_id(api: Api) -> str:
         return next(line.removeprefix("id: ") for line in response.iter_lines() if line.startswith("id: "))
 
 
-def resume_stream(api: Api, last_id: str, count: int) -> list[Json] | None:
+def resume_stream(api: Api, last_id: str, count: int, url: str = TOPICS) -> list[Json] | None:
     """Returns the next `count` events of that stream, or None if it sends a reset."""
     events: list[Json] = []
     deadline = time.monotonic() + TIMEOUT_SECONDS
-    with api.http.stream("GET", TOPICS, headers={"Last-Event-ID": last_id}) as response:
+    with api.http.stream("GET", url, headers={"Last-Event-ID": last_id}) as response:
         for line in response.iter_lines():
             if line == "event: reset":
                 return None

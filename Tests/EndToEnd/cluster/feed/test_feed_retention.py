@@ -40,8 +40,13 @@ def test_events_survive_a_kill_until_their_retention_ends():
 
         advance(23)
         assert routing_events(resume_stream(api, last_id, len(events))) == events
+        subject = events[0]["subject"]
+        own = [event for event in events if event["subject"] == subject]
+        url = f"/api/v1/events?topics={subject.replace('/', ':')}"
+        assert resume_stream(api, last_id, len(own), url) == own
 
         advance(2)
+        assert resume_stream(api, last_id, len(own), url) is None
         assert resume_stream(api, last_id, len(events)) is None
         retained, end = read_feed(api, after=start)
         assert routing_events(retained) == events
