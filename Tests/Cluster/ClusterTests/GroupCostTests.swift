@@ -43,7 +43,7 @@ import Testing
         }
     }
 
-    @Test func `an interaction uses streams only between the conversation and its queue`() throws {
+    @Test func `an interaction uses streams only to and from the conversation`() throws {
         let shard = try #require(cache.current.shard(of: sales.entity, among: 32))
         let id = try #require(["c1", "c2", "c3"].first { EntityID(.conversation, $0).shard(of: 32) != shard })
         let work = cluster.node(n1).workCounters
@@ -55,6 +55,7 @@ import Testing
         #expect(call(ConversationCommand.end(by: ann), id) == .done)
         cluster.settle()
         #expect(entries - before.entries <= 7)
-        #expect(work[.streamMessages] - before.messages <= 4)
+        // enqueue, connected, withdraw, over and withdrawn.
+        #expect(work[.streamMessages] - before.messages <= 5)
     }
 }
