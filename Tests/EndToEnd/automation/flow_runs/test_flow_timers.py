@@ -3,7 +3,8 @@
 import pytest
 
 from support.feed import postgres_client
-from support.flow_runs import CONCEALED, PLEASE_REPEAT, Caller, Chatter, publish_flow, step
+from support.flow_runs import CONCEALED, PLEASE_REPEAT, Caller, Chatter, Customer, publish_flow, step
+from support.providers.smpp import Smsc
 from support.retention import run_job
 from support.waiting import until, until_equal
 
@@ -96,11 +97,25 @@ def test_a_secret_that_comes_two_days_late_is_concealed_from_the_new_run(stack, 
     until_equal(lambda: around_notice(chat.visitor.texts())[3:], [CONCEALED, f"You said {CONCEALED}", "PIN?"])
 
 
-def test_a_new_conversation_long_after_a_missed_secret_is_readable(stack, centre):
-    chat = miss_a_secret(stack, centre, step("end", "end"))
-    chat.ended("completed")
-    stack.advance(hours=96)
+@pytest.mark.parametrize(("hours", "shown"), [(71, CONCEALED), (73, "73914")], ids=["within", "after"])
+def test_a_missed_secret_affects_a_new_sms_conversation_for_three_days(stack, centre, hours, shown):
+    pin = step("pin", "ask", text="PIN?", sensitive=True, saveAs="pin", timeoutSeconds=60, invalid="end")
+    queue = centre.queue(threadingHours={"message": 0})
+    with Smsc(centre) as smsc:
+        smsc.connect(queue, {"flow": publish_flow(centre, pin, step("end", "end"))})
+        zoe = smsc.new_customer()
+        smsc.write(zoe, "Hi")
+        until(smsc.sent, "the question")
+        first = Customer(centre, centre.conversations(queue, 1)[0])
+        first.question()
+        stack.advance(seconds=61)
+        first.ended("completed")
+        stack.advance(hours=hours)
 
-    chat.send("Hello")
+        smsc.write(zoe, "73914")
 
-    until_equal(lambda: chat.visitor.texts()[3:], ["Hello", "You said Hello", "PIN?"])
+        def opened():
+            return [one["id"] for one in centre.admin.get("/conversations", queue=queue, state="selfService")["items"]]
+
+        [second] = until(opened, "a new conversation")
+        until_equal(lambda: centre.transcript(second)[:1], [("customer", shown)])
