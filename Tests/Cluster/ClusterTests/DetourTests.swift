@@ -104,6 +104,7 @@ import Testing
     @Test func `a call is not executed until its entity can be located`() {
         let pair = Pair()
         let refused = pair.cluster.call(.add(1), pair.target)
+        pair.cluster.settle()
         #expect(throws: CallError.notExecuted(.notConnected)) { try refused.results.first?.get() }
         pair.reveal()
         pair.cluster.call(.add(2), pair.target)
@@ -147,6 +148,7 @@ import Testing
 
     @Test func `a recovery waits for the directory, and discards the messages that waited for the lost shard`() {
         let pair = Pair()
+        pair.cluster.call(.add(9), pair.source)
         pair.send([1])
         pair.cluster.settleAfterLosses()
         pair.cluster.recover(pair.n2, incarnation: 2)
