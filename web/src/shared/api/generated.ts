@@ -1845,6 +1845,7 @@ export type Conversation = {
   division: string;
   endReason?: "completed" | "abandoned" | "cancelled" | "failed" | "flowOut" | "exhausted" | "transferredOut" | "expired" | null;
   endedAt?: string | null;
+  erasedAt?: string | null;
   ewt?: WaitEstimate | null;
   externalId?: string | null;
   id: string;
@@ -4965,6 +4966,8 @@ export type PhoneSystemSync = {
   users: number;
 };
 
+export type PlacementGroup = { agents: number; division: string; queues: number };
+
 export type PlacementPlan = { asOf: string; moves: number; steps: PlacementStep[] };
 
 export type PlacementStep = {
@@ -6219,6 +6222,7 @@ export type SessionUser = { id: string; name: string; username: string };
 export type SetupState = { required: boolean };
 
 export type Shard = {
+  groups?: PlacementGroup[] | null;
   leader?: string | null;
   movingTo?: string[] | null;
   replicas: ShardReplica[];
@@ -6675,7 +6679,7 @@ export type SystemStatus = {
 
 export type TabClientFrame = { type: "pong" } | { token: string; type: "token" } | { conversations: string[]; type: "watch" } | { conversation: string; type: "typing" } | { type: "push" } | { number: number; subjects: string[]; type: "refresh" } | { conversation: string; number: number; type: "read" };
 
-export type TabServerFrame = { type: "ping" } | { type: "ready" } | { type: "reset" } | { type: "offline" } | { type: "alerts" } | { type: "teamChat" } | { type: "teamMeeting" } | { type: "phone" } | { type: "callHistory" } | { type: "voicemail" } | { type: "degraded" } | { type: "recovered" } | { event: unknown; message?: unknown; type: "event" } | { conversations: string[]; type: "watching" } | { type: "pushing" } | { number: number; subject: string; type: "state"; value?: unknown } | { items: unknown; type: "queues" } | { conversation: string; type: "markFailed" } | {
+export type TabServerFrame = { type: "ping" } | { type: "ready" } | { type: "reset" } | { type: "offline" } | { type: "alerts" } | { type: "teamChat" } | { type: "teamMeeting" } | { type: "phone" } | { type: "callHistory" } | { type: "voicemail" } | { type: "degraded" } | { type: "recovered" } | { event: unknown; message?: unknown; type: "event" } | { conversations: string[]; type: "watching" } | { type: "pushing" } | { number: number; subject: string; type: "state"; value?: unknown } | { items: unknown; type: "queues" } | { items?: unknown; type: "workbins" } | { conversation: string; type: "markFailed" } | {
   agent?: string | null;
   conversation: string;
   from: "customer" | "agent";
@@ -8267,6 +8271,7 @@ export type Routes = {
     "/activity/interactions": {
       request: {
         query?: {
+          ids?: string;
           limit?: number;
           mediaType?: "voice" | "callback" | "chat" | "message" | "email" | "social" | "workitem";
           queue?: string;
@@ -8529,7 +8534,10 @@ export type Routes = {
     "/cluster/join-tokens": { request: unknown; response: JoinTokenList };
     "/cluster/operations": { request: unknown; response: OperationList };
     "/cluster/operations/{id}": { request: { path: { id: string } }; response: OperationOrErasure };
-    "/cluster/shards": { request: { query?: { leader?: string; node?: string } }; response: ShardList };
+    "/cluster/shards": {
+      request: { query?: { agent?: string; leader?: string; node?: string; queue?: string } };
+      response: ShardList;
+    };
     "/cluster/version-floor": { request: unknown; response: VersionFloor };
     "/coaching-appointments": {
       request: {
