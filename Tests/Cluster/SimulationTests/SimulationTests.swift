@@ -148,7 +148,7 @@ import Testing
         @Test func `an announcement that is lost unnoticed misses the deadline of I5`() async {
             let isCaught = await onThread {
                 (1...UInt64(20)).contains { seed in
-                    let settings = SimulationRun.Settings(isFaultFree: true, planted: .loseAnnouncement)
+                    let settings = SimulationRun.Settings(planted: .loseAnnouncement)
                     return SimulationRun(seed: seed, settings: settings).run().violation?.hasPrefix("I5") == true
                 }
             }
