@@ -154,7 +154,7 @@ package struct FlowChannel: Sendable {
     /// a concealed message that may have been no secret.
     package func didPost(_ number: Int, in conversation: String, key: String) async throws {
         let answers = ConcealedAnswers(services: services, conversation: conversation)
-        guard let isGuess = try await answers.record(number, key: key) else { return }
+        guard let isGuess = try await answers.record(number, key: key, late: late) else { return }
         if isGuess {
             try await RunEffects.client(services, division: nil)
                 .postOnce(Self.guessNotice, in: conversation, key: "hidden-\(number)")

@@ -2,10 +2,11 @@
 
 import pytest
 
-from support.feed import postgres_client
+from support.feed import postgres_client, refusing
 from support.flow_runs import CONCEALED, PLEASE_REPEAT, Caller, Chatter, Customer, publish_flow, step
 from support.providers.smpp import Smsc
 from support.retention import run_job
+from support.visitor import message
 from support.waiting import until, until_equal
 
 pytestmark = pytest.mark.moves_clock
@@ -93,6 +94,20 @@ def test_a_secret_that_comes_two_days_late_is_concealed_from_the_new_run(stack, 
     stack.advance(hours=48)
 
     assert (chat.visitor.say("hunter two") == chat.conversation) == bool(threading_hours)
+
+    until_equal(lambda: around_notice(chat.visitor.texts())[3:], [CONCEALED, f"You said {CONCEALED}", "PIN?"])
+
+
+@pytest.mark.parametrize("threading_hours", [72, 0])
+def test_a_late_secret_stays_concealed_if_its_conversation_opens_at_a_later_attempt(stack, centre, threading_hours):
+    chat = miss_a_secret(stack, centre, step("end", "end"), threadingHours={"message": threading_hours})
+    chat.ended("completed")
+    secret = message("hunter two")
+    with refusing(stack, "UPDATE ON inbound_messages", "NEW.conversation IS NULL"):
+        assert chat.visitor.api.request("POST", "/widget/messages", secret).is_error
+    stack.advance(seconds=6)
+
+    chat.visitor.api.post("/widget/messages", secret)
 
     until_equal(lambda: around_notice(chat.visitor.texts())[3:], [CONCEALED, f"You said {CONCEALED}", "PIN?"])
 

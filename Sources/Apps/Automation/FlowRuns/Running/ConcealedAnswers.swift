@@ -58,7 +58,10 @@ struct ConcealedAnswers {
         let sealed = isAsked || (shown != nil && isConcealing != nil) ? services.secrets.seal(text, for: owner) : nil
         return try await services.database.transaction { transaction in
             if sealed != nil || shown != nil { try await ErasedConversations.refuse(conversation, in: transaction) }
-            if isLateSecret != nil { try await late.didArrive(in: conversation, isAsked: isAsked, transaction) }
+            // A guess counts once it is posted: this conversation may have ended, and opening another can take long.
+            if isLateSecret != nil, !isGuess {
+                try await late.didArrive(in: conversation, isAsked: isAsked, transaction)
+            }
             let rows = try await transaction.query(
                 """
                 INSERT INTO flow_run_inputs (conversation, key, is_concealed, sealed, shown, time, is_guess)
@@ -72,14 +75,19 @@ struct ConcealedAnswers {
 
     /// Records a message's number.
     /// - Returns: whether it was concealed without being known as a secret; nil if no run concerns it.
-    func record(_ number: Int, key: String) async throws -> Bool? {
-        try await services.database.query(
+    func record(_ number: Int, key: String, late: LateAnswers) async throws -> Bool? {
+        let input: SQL = "conversation = \(conversation) AND key = \(sql: hash(key))"
+        let rows = try await services.database.query(
             """
-            UPDATE flow_run_inputs SET number = \(number) WHERE conversation = \(conversation)
-                AND key = \(sql: hash(key))
-            RETURNING is_guess
-            """
-        ).first?.optional("is_guess")
+            UPDATE flow_run_inputs SET number = \(number) WHERE \(sql: input)
+            RETURNING is_guess, (SELECT number IS NULL FROM flow_run_inputs WHERE \(sql: input)) AS is_first
+            """)
+        guard let row = rows.first else { return nil }
+        let isGuess: Bool = try row.get("is_guess")
+        if isGuess, try row.get("is_first", as: Bool.self) {
+            try await late.didArrive(in: conversation, isAsked: false, services.database)
+        }
+        return isGuess
     }
 
     /// Returns the text of a placeholder. If the channel has not recorded the number yet, it is the newest without one.
