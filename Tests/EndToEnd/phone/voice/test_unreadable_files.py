@@ -2,9 +2,11 @@
 
 import contextlib
 import json
+import os
 
 import pytest
 
+from support.erasure import wait_for_erasure
 from support.feed import refusing, sql
 from support.fixtures import own_stack
 from support.marker import traces
@@ -150,6 +152,22 @@ def test_a_newer_recording_and_detail_are_kept_and_can_be_put_back(stack, calls,
 
     assert recordings(centre.admin, conversation, 1)[0].tones() == [{Tone.CALLER}, {Tone.AGENT}]
     until(lambda: centre.admin.get("/call-details", number=call.caller)["items"], "the call's detail")
+
+
+def test_a_file_found_after_an_erasure_is_kept_only_if_it_was_written_later(stack, centre):
+    number = "+14155550177"
+    customer = centre.customer("Zoe", phones=[number])
+    wait_for_erasure(stack.admin, stack.api("compliance").delete(f"/customers/{customer}"))
+    stack.advance(seconds=5)
+
+    with stack.without("apps"):
+        for name in ("earlier", "later"):
+            (stack.directory / f"voice/calls/{name}.json").write_text(json.dumps([number]))
+        os.utime(stack.directory / "voice/calls/earlier.json", (0, 0))
+
+    until(lambda: "later.json" in alert_text(stack), "the alert")
+    until_equal(lambda: list(stack.directory.glob("voice/**/earlier.json")), [])
+    assert set_aside(stack, "later.json")
 
 
 def test_a_kept_file_is_deleted_with_its_customer_or_after_a_week(stack, calls, centre, ivr):

@@ -17,12 +17,16 @@ struct SetAsideFiles {
         let isDue: Bool
     }
 
-    static let schema =
-        "CREATE TABLE set_aside_files (name text PRIMARY KEY, subjects text[], time timestamptz NOT NULL)"
+    static let schema = """
+        CREATE TABLE set_aside_files (
+            name text PRIMARY KEY, subjects text[], time timestamptz NOT NULL, written_at timestamptz NOT NULL)
+        """
     private static let retentionDays = 7
     /// Enough for the file, recording and detail of every call. Beyond it, the oldest folders are deleted.
     private static let folderLimit = 3 * Exchange.callLimit
     private static let namesInAlert = 10
+    /// The most numbers of a new folder that are compared with earlier erasures.
+    private static let numberLimit = 100
     /// Allows for the difference between the clocks of nodes and instances.
     private static let clockTolerance: TimeInterval = 60
 
@@ -31,12 +35,12 @@ struct SetAsideFiles {
 
     /// - Parameter subjects: ids of conversations, or phone numbers.
     static func erase(
-        naming subjects: [String], setAsideBy limit: Date = .distantFuture, at time: Date, in transaction: Transaction
+        naming subjects: [String], writtenBy limit: Date = .distantFuture, at time: Date, in transaction: Transaction
     ) async throws {
         try await transaction.query(
             """
             UPDATE set_aside_files SET subjects = NULL, time = \(time)
-            WHERE subjects && \(subjects)::text[] AND time <= \(limit)
+            WHERE subjects && \(subjects)::text[] AND written_at <= \(limit)
             """)
     }
 
@@ -96,8 +100,15 @@ struct SetAsideFiles {
             QuotedTexts(folder.read(.unreadable, "\(name)/\($0)") ?? [])
         }
         let conversations = texts.flatMap(\.conversations).sorted()
+        let numbers = texts.flatMap(\.numbers)
+        let writtenAt = files.compactMap { modificationTime(of: "\(name)/\($0)") }.min() ?? services.now
         try await services.database.transaction { transaction in
-            var subjects: [String]? = conversations + texts.flatMap(\.numbers)
+            var subjects: [String]? = conversations + numbers
+            for number in numbers.prefix(Self.numberLimit) {
+                if try await ErasedIdentifiers(services).covers(number, at: writtenAt, in: transaction) {
+                    subjects = nil
+                }
+            }
             do {
                 for conversation in conversations {
                     try await ErasedConversations.refuse(conversation, in: transaction)
@@ -105,8 +116,15 @@ struct SetAsideFiles {
             } catch let problem as Problem where problem.status == 409 {
                 subjects = nil
             }
-            try await transaction.query("INSERT INTO set_aside_files VALUES (\(name), \(subjects), \(services.now))")
+            try await transaction.query(
+                "INSERT INTO set_aside_files VALUES (\(name), \(subjects), \(services.now), \(writtenAt))")
         }
+    }
+
+    /// Returns the time on the applications' clock.
+    private func modificationTime(of file: String) -> Date? {
+        let attributes = try? FileManager.default.attributesOfItem(atPath: folder.path(.unreadable, file))
+        return (attributes?[.modificationDate] as? Date).map { services.now + $0.timeIntervalSinceNow }
     }
 
     private func delete(_ name: String) async throws {

@@ -83,7 +83,7 @@ struct CallLog: AddressKeyedData {
     }
 
     func erase(identifiers: [String], receivedBy time: Date, in transaction: Transaction) async throws {
-        try await SetAsideFiles.erase(naming: identifiers, setAsideBy: time, at: services.now, in: transaction)
+        try await SetAsideFiles.erase(naming: identifiers, writtenBy: time, at: services.now, in: transaction)
         try await CallDetails.anonymize(numbers: identifiers, begunBy: time, in: transaction)
     }
 
