@@ -152,10 +152,10 @@ package struct FlowChannel: Sendable {
 
     /// Lets the conversation's run, if it has one, respond without waiting for the feed. Asks the customer to repeat
     /// a concealed message that may have been no secret.
-    package func didPost(_ number: Int, in conversation: String, key: String) async throws {
+    package func didPost(_ number: Int, in conversation: String, key: String, mayRespond: Bool = true) async throws {
         let answers = ConcealedAnswers(services: services, conversation: conversation)
         guard let isGuess = try await answers.record(number, key: key, late: late) else { return }
-        if isGuess {
+        if isGuess, mayRespond {
             try await RunEffects.client(services, division: nil)
                 .postOnce(Self.guessNotice, in: conversation, key: "hidden-\(number)")
         }

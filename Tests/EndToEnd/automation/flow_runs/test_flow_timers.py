@@ -4,6 +4,7 @@ import pytest
 
 from support.feed import postgres_client, refusing
 from support.flow_runs import CONCEALED, PLEASE_REPEAT, Caller, Chatter, Customer, publish_flow, step
+from support.providers.open_messaging import OpenMessaging
 from support.providers.smpp import Smsc
 from support.retention import run_job
 from support.visitor import message
@@ -134,3 +135,26 @@ def test_a_missed_secret_affects_a_new_sms_conversation_for_three_days(stack, ce
 
         [second] = until(opened, "a new conversation")
         until_equal(lambda: centre.transcript(second)[:1], [("customer", shown)])
+
+
+def test_an_automatic_message_after_a_missed_secret_gets_no_request_to_repeat_it(stack, centre):
+    pin = step("pin", "ask", text="PIN?", sensitive=True, saveAs="pin", timeoutSeconds=60, invalid="end")
+    queue = centre.queue(threadingHours={"message": 72})
+    with OpenMessaging(centre) as provider:
+        provider.connect(queue, {"flow": publish_flow(centre, pin, step("end", "end"))})
+        zoe = provider.new_customer()
+        provider.write(zoe, "Hi")
+        until(provider.sent, "the question")
+        [conversation] = centre.conversations(queue, 1)
+        first = Customer(centre, conversation)
+        first.question()
+        stack.advance(seconds=61)
+        first.ended("completed")
+
+        for text in ("I am away", "Back on Monday"):
+            provider.write(zoe, text, automatic=True)
+
+        until(lambda: len(centre.transcript(conversation)) >= 4, "both messages")
+        away, following = centre.transcript(conversation)[2:4]
+        assert away == ("customer", CONCEALED)
+        assert following[0] == "customer"

@@ -58,8 +58,9 @@ struct ConcealedAnswers {
         let sealed = isAsked || (shown != nil && isConcealing != nil) ? services.secrets.seal(text, for: owner) : nil
         return try await services.database.transaction { transaction in
             if sealed != nil || shown != nil { try await ErasedConversations.refuse(conversation, in: transaction) }
-            // A guess counts once it is posted: this conversation may have ended, and opening another can take long.
-            if isLateSecret != nil, !isGuess {
+            // What the late masking hid counts once it is posted: this conversation may have ended, and opening
+            // another can take long.
+            if isLateSecret != nil, !isGuess, shown == nil {
                 try await late.didArrive(in: conversation, isAsked: isAsked, transaction)
             }
             let rows = try await transaction.query(
@@ -80,14 +81,14 @@ struct ConcealedAnswers {
         let rows = try await services.database.query(
             """
             UPDATE flow_run_inputs SET number = \(number) WHERE \(sql: input)
-            RETURNING is_guess, (SELECT number IS NULL FROM flow_run_inputs WHERE \(sql: input)) AS is_first
+            RETURNING is_guess, (is_guess OR shown IS NOT NULL)
+                AND (SELECT number IS NULL FROM flow_run_inputs WHERE \(sql: input)) AS has_arrived
             """)
         guard let row = rows.first else { return nil }
-        let isGuess: Bool = try row.get("is_guess")
-        if isGuess, try row.get("is_first", as: Bool.self) {
+        if try row.get("has_arrived", as: Bool.self) {
             try await late.didArrive(in: conversation, isAsked: false, services.database)
         }
-        return isGuess
+        return try row.get("is_guess", as: Bool.self)
     }
 
     /// Returns the text of a placeholder. If the channel has not recorded the number yet, it is the newest without one.

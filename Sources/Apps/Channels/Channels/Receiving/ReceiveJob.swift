@@ -130,7 +130,8 @@ struct ReceiveJob: ChannelJob {
             guard let receipt = try await deliver(delivery, key: key, in: thread, context) else { continue }
             current = receipt.conversation
             if index == 0 { try await inbox.locate(entry, at: receipt.number, in: receipt.conversation) }
-            try await flows.didPost(receipt.number, in: receipt.conversation, key: key)
+            try await flows.didPost(
+                receipt.number, in: receipt.conversation, key: key, mayRespond: message.allowsAutomaticResponse)
         }
         if let current {
             if let text = entry.response {
