@@ -21,6 +21,7 @@ from support.model_stand_in import EngineStandIn, ModelStandIn
 from support.outbound import Outbound
 from support.performance import Performance
 from support.phone_systems import ScimPlatform
+from support.ports import release_fixed_ports
 from support.processes import ROOT
 from support.providers.smpp import Smsc
 from support.providers.stripe import Stripe
@@ -51,6 +52,13 @@ def shared_stacks():
 @pytest.fixture(scope="module", autouse=True)
 def retire_old_stacks(shared_stacks):
     shared_stacks.retire()
+
+
+@pytest.fixture(autouse=True)
+def fixed_ports():
+    """A worker lives until all others are done, and one of them may need the same ports."""
+    yield
+    release_fixed_ports()
 
 
 @pytest.fixture(scope="module")

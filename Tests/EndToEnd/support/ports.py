@@ -1,7 +1,6 @@
 """Loopback ports and client addresses that parallel test runs do not share."""
 
 import fcntl
-import functools
 import itertools
 import os
 import random
@@ -21,6 +20,7 @@ _FIXED_PORTS = {28021, *range(29000, 29027)}
 
 _LOCKS = Path(tempfile.gettempdir()) / f"tandem-test-ports-{os.getuid()}"
 _addresses = itertools.count()
+_fixed_locks: dict[int, int] = {}
 
 
 def _reserve(port: int, reuse: bool = False) -> int | None:
@@ -56,13 +56,18 @@ def reserve_port(offsets: Sequence[int] = (0,)) -> int:
     raise RuntimeError(f"No free ports between {pool.start} and {pool.stop - 1}")
 
 
-@functools.cache
 def reserve_fixed_port(port: int) -> int:
-    """Waits until no other test run has this port, and reserves it until this process ends."""
+    """Waits until no other process has this port, and reserves it until the test ends."""
     _LOCKS.mkdir(exist_ok=True)
-    # The closed connections of the previous run would otherwise block the port for a minute.
-    until(lambda: _reserve(port, reuse=True), f"port {port} to be free", 300)
+    if port not in _fixed_locks:
+        # The closed connections of the previous run would otherwise block the port for a minute.
+        _fixed_locks[port] = until(lambda: _reserve(port, reuse=True), f"port {port} to be free", 420)
     return port
+
+
+def release_fixed_ports() -> None:
+    while _fixed_locks:
+        os.close(_fixed_locks.popitem()[1])
 
 
 def new_client_address() -> str:

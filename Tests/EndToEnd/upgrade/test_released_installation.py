@@ -8,16 +8,18 @@ import uuid
 import pytest
 
 from support.api import Api, refused
-from support.backups import run_backup
+from support.backups import back_up, roll_back, run_backup
 from support.centre import Centre
 from support.channels import ChannelAgent
 from support.customers import new_number
 from support.erasure import wait_for_erasure
 from support.feed import refusing, sql, stalled, wait_for_consumers
+from support.flow_runs import CONCEALED, PLEASE_REPEAT, publish_flow, step
 from support.late_input import LateMessage
 from support.outbound import Outbound
 from support.providers.mail import Mail
 from support.providers.open_messaging import OpenMessaging
+from support.providers.smpp import Smsc
 from support.providers.whatsapp import WhatsApp
 from support.released import RELEASES, ReleaseStack, absent_providers
 from support.report_api import report, wait_for_roll_ups
@@ -30,8 +32,8 @@ RELEASE = RELEASES / "5f47f1c"
 STATE = json.loads((RELEASE / "state.json").read_text())
 
 
-@pytest.fixture(scope="module", autouse=True)
-def providers():
+@pytest.fixture(autouse=True)
+def providers(fixed_ports):
     with absent_providers(RELEASE):
         yield
 
@@ -240,6 +242,35 @@ def test_at_floor_2_claims_outside_the_widget_are_unverified_and_stay_so():
             assert (conversation["customerId"], conversation["customerUnverified"]) == (zoe, True)
         supervisor = stack.api("supervisor", divisions=[centre.division])
         refused(supervisor.request("GET", f"/customers/{zoe}"), 404)
+
+
+def test_at_floor_2_a_repeated_secret_is_concealed_after_a_restore_and_a_later_message_is_readable(tmp_path):
+    def texts():
+        return [text for _, text in centre.transcript(conversation)]
+
+    with centre_at_floor_2() as centre, Smsc(centre) as smsc:
+        stack, queue = centre.stack, centre.queue()
+        question = step("code", "ask", text="Code?", saveAs="code", sensitive=True, invalid="agent", timeoutSeconds=900)
+        smsc.connect(queue, {"flow": publish_flow(centre, question, step("agent", "transfer", queue=queue))})
+        zoe = smsc.new_customer()
+        with stack.clock():
+            back_up(stack, tmp_path)
+        smsc.write(zoe, "Hello")
+        [conversation] = centre.conversations(queue, 1)
+        until(smsc.sent, "the question")
+        smsc.write(zoe, "73914")
+        centre.wait_for_state(conversation, "waiting")
+        with stack.clock():
+            roll_back(stack, tmp_path)
+
+        smsc.write(zoe, "73914")
+        expected = ["Hello", "Code?", CONCEALED, CONCEALED, PLEASE_REPEAT]
+        until_equal(texts, expected)
+        # The released installation has no test clock, and the concealing lasts 5 s.
+        time.sleep(5.1)
+        smsc.write(zoe, "10115")
+
+        until_equal(texts, [*expected, "10115"])
 
 
 RETENTION_TEST_DAYS = 8 * 365
