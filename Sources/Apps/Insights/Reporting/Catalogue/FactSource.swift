@@ -65,9 +65,14 @@ package struct FactSource: Sendable {
     /// Makes queries read these quarter-hours from the facts until their roll-ups are computed again. Call it in the
     /// transaction that changes the facts.
     package func invalidate(_ quarters: Set<Int>, now: Date, in transaction: Transaction) async throws {
-        guard !quarters.isEmpty else { return }
-        try await transaction.query(invalidation(of: quarters, now: now))
+        let sorted = quarters.sorted()
+        for first in stride(from: 0, to: sorted.count, by: Self.markLimit) {
+            try await transaction.query(invalidation(of: Set(sorted[first...].prefix(Self.markLimit)), now: now))
+        }
     }
+
+    /// The most marks in one statement. Those of a period of years would exceed its time limit.
+    static let markLimit = 5_000
 
     /// The update locks an existing mark, so that the builder cannot remove it before this change is visible.
     func invalidation(of quarters: Set<Int>, now: Date) -> SQL {

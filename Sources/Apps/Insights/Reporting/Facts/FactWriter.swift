@@ -121,9 +121,11 @@ struct FactWriter {
         let table = Row.source.table
         let assignments = Mirror(reflecting: sample).children.compactMap(\.label).map { "\($0) = excluded.\($0)" }
         let json = try changes.rows.jsonText()
+        let isLong = changes.quarters.count > FactSource.markLimit
+        if isLong { try await Row.source.invalidate(changes.quarters, now: now, in: transaction) }
         try await transaction.query(
             """
-            WITH marks AS (\(sql: Row.source.invalidation(of: changes.quarters, now: now)))
+            WITH marks AS (\(sql: Row.source.invalidation(of: isLong ? [] : changes.quarters, now: now)))
             INSERT INTO \(raw: table) SELECT * FROM json_populate_recordset(NULL::\(raw: table), \(json))
             ON CONFLICT (\(raw: Row.key)) DO UPDATE SET \(raw: assignments.joined(separator: ", "))
             """)
