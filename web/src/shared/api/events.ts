@@ -39,6 +39,8 @@ class EventStream {
   private readonly heartbeat = new Heartbeat(() => this.send({ type: "pong" }));
   readonly pushes = new Pushes((frame) => this.send(frame));
   private failures = 0;
+  /** `ready` does not reset this, so a server that accepts and closes at once is not flooded. */
+  private lossesSincePing = 0;
   /** The present socket's server reports an outage before `ready`. */
   private hasOutage = false;
   private watched: string[] = [];
@@ -58,6 +60,7 @@ class EventStream {
     window.removeEventListener("online", this.reconnectNow);
     this.disconnect();
     this.failures = 0;
+    this.lossesSincePing = 0;
     connectionState.set("connecting");
     isDegraded.set(false);
   }
@@ -137,6 +140,7 @@ class EventStream {
   private receive(frame: ServerEvent | { type: "ping" }): void {
     this.expectFrame();
     if (frame.type === "ping") {
+      this.lossesSincePing = 0;
       this.heartbeat.answerPing();
       return;
     }
@@ -173,7 +177,8 @@ class EventStream {
   private scheduleReconnection(): void {
     this.disconnect();
     connectionState.set("reconnecting");
-    const delay = Math.min(firstDelayMs * 2 ** this.failures, maxDelayMs);
+    const delay = Math.min(firstDelayMs * 2 ** Math.max(this.failures, this.lossesSincePing), maxDelayMs);
+    if (this.failures === 0) this.lossesSincePing++;
     this.failures++;
     // A browser hides the status of a refused handshake, so an ended session looks like a lost connection.
     if (this.failures % 4 === 2) checkSession();
