@@ -26,6 +26,17 @@ def test_the_page_tests_the_connection_fixes_queues_and_shows_requests(centre, p
         expect(page.get_by_text(f"The test callback {result}: HTTP {status}")).to_be_visible()
 
 
+def test_a_long_map_is_searched_by_the_names_that_it_shows(centre, people, cases):
+    others = [{"external": f"Level {n}", "queue": centre.queue(f"Level {n}")} for n in range(25)]
+    cases.configure(queues=[{"external": "00G1", "queue": centre.queue("Lost & found")}, *others])
+    page = people.signed_in(centre.user("Admin", ["admin"]), f"/admin{cases.path}?tab=queues")
+
+    page.get_by_label("Find a row").fill("lost & f")
+
+    expect(page.get_by_role("group", name="Row 1", exact=True)).to_be_visible()
+    expect(page.get_by_label("Queue in Tandem")).to_have_count(1)
+
+
 def test_an_administrator_creates_a_case_system_and_cancels_a_request(centre, people, cases, receiver):
     page = people.signed_in(centre.user("Admin", ["admin"]), "/admin/case-systems", viewport=PHONE, color_scheme="dark")
     page.get_by_role("link", name="New case system").click()

@@ -24,8 +24,13 @@ export function MapRows({ form, field }: { form: DocumentForm; field: string }) 
   const schema = itemsOf(form.schema.properties?.[field] ?? {});
   const rows = form.draft[field] as DraftObject[];
   const setRows = (next: DraftObject[]) => form.setDraft({ ...form.draft, [field]: next });
+  const names = new Map<unknown, string>(references[field]?.map(({ value, label }) => [value, label]));
+  const textOf = (row: DraftObject) =>
+    Object.values(row)
+      .map((value) => `${value} ${names.get(value) ?? ""}`)
+      .join(" ");
   const matching = rows.filter(
-    (row, index) => index === focused || Object.values(row).join(" ").toLowerCase().includes(search.toLowerCase()),
+    (row, index) => index === focused || textOf(row).toLowerCase().includes(search.toLowerCase()),
   );
   const shown = new Set(matching.slice(-shownRows));
   const hasError = (index: number) => Object.keys(errors).some((key) => `${key}/`.startsWith(`/${field}/${index}/`));
