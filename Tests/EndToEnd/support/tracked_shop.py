@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from typing import Any
 
 from playwright.sync_api import Page, Response
@@ -79,19 +80,26 @@ class ShopPage:
     def decline(self) -> None:
         self.offer.get_by_role("button", name="No, thanks").click()
 
+    def saved_events(self) -> list[str]:
+        """Returns the sorted types of the events that the browser retains."""
+        stored = self.page.evaluate("Object.entries(localStorage)")
+        batches = [json.loads(text) for key, text in stored if key.startswith("tandem_events_")]
+        return sorted(event["type"] for batch in batches for event in batch["events"])
+
     def new_tab(self) -> ShopPage:
         return ShopPage(self.page.context.new_page(), self._origin)
 
 
 class TrackedShop:
-    def __init__(self, engagement: Engagement, people: People, site: Site) -> None:
+    def __init__(self, engagement: Engagement, people: People, site: Site, via: str | None = None) -> None:
+        self._tandem = via or engagement.centre.url
         self._engagement = engagement
         self._people = people
         self._site = site
 
     def browser(self, consents: bool = True, **options: Any) -> ShopPage:
         """Returns a new visitor's empty tab. The pages are those of TITLES."""
-        tandem = self._engagement.centre.url
+        tandem = self._tandem
         body = BODY.format(tandem=tandem, site=self._engagement.site)
         html = PAGE.format(tandem=tandem, deployment=self._engagement.deployment, body=body)
         for path, title in TITLES.items():

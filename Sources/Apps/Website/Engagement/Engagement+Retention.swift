@@ -18,5 +18,6 @@ extension Engagement {
             }),
         .configured("outcome_models"),
         .working.tables("web_outbox", "web_erasures", bound: "Until the cluster has applied it"),
+        .working.tables("web_erased_visitors", bound: "Seven days"),
     ]
 }

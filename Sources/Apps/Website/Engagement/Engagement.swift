@@ -61,7 +61,11 @@ package enum Engagement: ReferralSource {
                 CREATE INDEX ON \($0) (began);
                 CREATE INDEX ON \($0) USING gist (tstzrange(began, updated, '[]')) WHERE updated - began > '1 hour';
                 """
-            }.joined()
+            }.joined(),
+        """
+        ALTER TABLE web_events ADD COLUMN request text;
+        CREATE TABLE web_erased_visitors (key text PRIMARY KEY, time timestamptz NOT NULL);
+        """,
     ]
 
     package static func declare(in declarations: inout Registry.Declarations) {

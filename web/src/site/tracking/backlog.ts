@@ -1,7 +1,8 @@
 import type { VisitEvent } from "./protocol";
 
-/** The server dates an event by its arrival, so an older one would distort the visit. */
-const maxAgeMs = 300_000;
+/** The server takes no older events. */
+export const maxAgeMs = 7 * 86_400_000;
+const maxSavedBatches = 20;
 
 export interface Batch {
   visitor: string;
@@ -9,35 +10,53 @@ export interface Batch {
   events: VisitEvent[];
   /** The referrer and campaign of the page on which the events occurred. */
   origin: object;
+  /** Of the first event, by the browser's clock. A page's batches have rising times. */
+  time: number;
+  /** Another page may send it too. */
+  isSaved?: boolean;
 }
 
-/** Passes undelivered batches to the tab's next page. */
+/** Retains unconfirmed batches for later pages. Each has its own key, so that tabs cannot overwrite each other's. */
 export class Backlog {
-  private readonly key: string;
+  private readonly prefix: string;
 
   constructor(site: string) {
-    this.key = `tandem_events_${site}`;
+    this.prefix = `tandem_events_${site}:`;
   }
 
-  /** Returns false if the storage is blocked or full. */
-  save(batches: Batch[]): boolean {
-    try {
-      sessionStorage.setItem(this.key, JSON.stringify({ batches, until: Date.now() + maxAgeMs }));
-      return true;
-    } catch {
-      return false;
-    }
+  save(batch: Batch): void {
+    batch.isSaved = true;
+    // An offer appears only after the response to this event, which a later page would receive.
+    const events = batch.events.filter(({ type }) => type !== "offerShown");
+    if (events.length === 0 || this.keys.length >= maxSavedBatches) return;
+    ifPossible(() => localStorage.setItem(this.prefix + batch.requestId, JSON.stringify({ ...batch, events })));
   }
 
-  /** Removes all batches, and returns those of this visitor. */
-  take(visitor?: string): Batch[] {
-    try {
-      const text = sessionStorage.getItem(this.key);
-      sessionStorage.removeItem(this.key);
-      const saved: { batches: Batch[]; until: number } | null = JSON.parse(text ?? "null");
-      return saved && Date.now() < saved.until ? saved.batches.filter((batch) => batch.visitor === visitor) : [];
-    } catch {
-      return [];
+  remove(batch: Batch): void {
+    ifPossible(() => localStorage.removeItem(this.prefix + batch.requestId));
+  }
+
+  /** Returns this visitor's recent batches, the oldest first, and removes all others. */
+  retain(visitor?: string): Batch[] {
+    const batches: Batch[] = [];
+    for (const key of this.keys) {
+      const batch = ifPossible<Batch>(() => JSON.parse(localStorage[key]));
+      if (visitor && batch?.visitor === visitor && Date.now() - batch.time < maxAgeMs) batches.push(batch);
+      else localStorage.removeItem(key);
     }
+    return batches.sort((a, b) => a.time - b.time);
+  }
+
+  private get keys(): string[] {
+    return ifPossible(() => Object.keys(localStorage).filter((key) => key.startsWith(this.prefix))) ?? [];
+  }
+}
+
+/** The storage can be blocked, full or damaged. */
+function ifPossible<Result>(use: () => Result): Result | undefined {
+  try {
+    return use();
+  } catch {
+    return undefined;
   }
 }

@@ -18,6 +18,11 @@ export function attempt(url: string, body?: object): Promise<Response | undefine
   return fetch(url, { ...options, signal: timeout.signal }).catch(() => undefined);
 }
 
+/** Whether the request has failed in a way that a repetition can mend. */
+export function isTemporary(response?: Response): boolean {
+  return !response || [408, 429].includes(response.status) || response.status >= 500;
+}
+
 /** Repeats `send` after temporary failures while `isWanted`, and returns the response's document. Throws otherwise. */
 export async function withRetries<Result>(
   send: () => Promise<Response | undefined>,
@@ -31,8 +36,8 @@ export async function withRetries<Result>(
     if (response?.ok) return document;
     if (document?.type === "overloaded" && deferrals < maxDeferrals) deferrals += 1;
     else attempts += 1;
-    const isTemporary = !response || [408, 429].includes(response.status) || response.status >= 500;
-    if (!isTemporary || attempts === maxAttempts) throw new Error(document?.detail ?? "The server does not respond.");
+    if (!isTemporary(response) || attempts === maxAttempts)
+      throw new Error(document?.detail ?? "The server does not respond.");
     const backoff = (2 ** attempts * (1 + Math.random())) / 4;
     const requested = (Number(response?.headers.get("Retry-After")) || 0) * (1 + Math.random() / 2);
     const seconds = Math.min(maxDelaySeconds, Math.max(backoff, requested));

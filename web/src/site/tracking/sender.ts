@@ -1,14 +1,17 @@
 import { randomId } from "../widget/logic/randomId";
-import type { Backlog, Batch } from "./backlog";
-import { attempt, report, withRetries } from "./http";
+import { type Backlog, type Batch, maxAgeMs } from "./backlog";
+import { attempt, isTemporary, report, withRetries } from "./http";
 import type { Receipt, VisitEvent } from "./protocol";
 
 const maxEventsPerBatch = 20;
 /** In UTF-16 units. In UTF-8 it stays below the 64 KB that the server and a `keepalive` request allow. */
 const maxBatchLength = 15_000;
-const maxWaitingBatches = 10;
-/** Saved batches that are also sent, in case no page follows. The server recognizes only the last four repetitions. */
-const maxRepeatedBatches = 2;
+/** More than the backlog holds, which leaves room for this page's events. */
+const maxWaitingBatches = 30;
+/** The events of a batch share its time. */
+const maxBatchSpanMs = 60_000;
+/** The server dates a younger batch by its arrival. */
+const lateAfterMs = 5000;
 
 /** Sends events in order, one request at a time. Those that occur meanwhile form the next batch. */
 export class Sender {
@@ -19,14 +22,15 @@ export class Sender {
   private open?: Batch;
   private inFlight?: Batch;
   private last?: Batch;
-  /** True from a failed request until no batch waits. */
-  private isBehind = false;
+  private confirmed?: Batch;
+  private time = 0;
 
   /** `context` returns the fields that each request adds to its batch. Nothing is sent before `start` resolves. */
   constructor(
     private readonly url: string,
     private readonly origin: object,
     private readonly backlog: Backlog,
+    private readonly visitor: () => string | undefined,
     start: Promise<unknown>,
     private readonly context: () => object,
     private readonly onReceipt: (receipt: Receipt, visitor: string) => void,
@@ -42,42 +46,48 @@ export class Sender {
     const { open } = this;
     const events = [...(open?.events ?? []), event];
     const fits = events.length <= maxEventsPerBatch && JSON.stringify(events).length <= maxBatchLength;
-    if (open?.visitor === visitor && fits) {
+    if (open?.visitor === visitor && fits && !open.isSaved && Date.now() - open.time < maxBatchSpanMs) {
       open.events = events;
     } else if (this.waiting.length < maxWaitingBatches) {
-      this.open = { visitor, requestId: randomId(), events: [event], origin: this.origin };
+      this.time = Math.max(Date.now(), this.time + 1);
+      this.open = { visitor, requestId: randomId(), events: [event], origin: this.origin, time: this.time };
       this.enqueue(this.open);
     }
   }
 
   /** Repeats the last request, which stores nothing again but returns the offer for the present context. */
   repeat(): void {
-    if (this.last && this.waiting.every((batch) => batch === this.last)) this.enqueue({ ...this.last });
+    if (this.last && this.waiting.every((batch) => batch === this.last)) this.enqueue(this.last);
   }
 
-  /** Continues with the batches that the previous page could not deliver. */
-  resume(visitor?: string): void {
-    for (const batch of this.backlog.take(visitor)) {
-      this.isBehind = true;
-      this.enqueue(batch);
+  /** Continues with the batches that no page has delivered. */
+  resume(): void {
+    for (const batch of this.backlog.retain(this.visitor())) {
+      const isWaiting = this.waiting.some(({ requestId }) => requestId === batch.requestId);
+      if (!isWaiting && this.waiting.length < maxWaitingBatches) this.enqueue(batch);
     }
   }
 
-  /** Sends everything at once as the page is left, or saves it for the next page if requests are failing. */
+  /** Saves the unconfirmed batches for a later page. */
+  save(batches = this.waiting): void {
+    for (const batch of batches) {
+      if (batch !== this.confirmed && batch.visitor === this.visitor()) this.backlog.save(batch);
+    }
+  }
+
+  /** Sends everything at once as the page is left. No response will arrive, so it also saves everything. */
   flush(): void {
-    const isSaved = this.isBehind && this.backlog.save(this.waiting);
-    const batches = isSaved ? this.waiting.slice(0, maxRepeatedBatches) : this.waiting;
-    for (const batch of batches) if (batch !== this.inFlight) void this.post(batch);
+    this.save();
+    for (const batch of this.waiting) if (batch !== this.inFlight) void this.post(batch);
     this.clear();
   }
 
   discard(): void {
-    this.backlog.take();
+    this.backlog.retain();
     this.clear();
   }
 
   private clear(): void {
-    this.isBehind = false;
     this.waiting = [];
     this.open = undefined;
     this.last = undefined;
@@ -89,24 +99,40 @@ export class Sender {
   }
 
   private async deliver(batch: Batch): Promise<void> {
-    const isWanted = () => this.waiting.includes(batch);
+    const isWanted = () => {
+      // Another tab may have withdrawn the consent.
+      if (!this.visitor()) this.discard();
+      return this.waiting.includes(batch);
+    };
     const send = async () => {
       if (this.open === batch) this.open = undefined;
       this.last = batch;
       this.inFlight = batch;
       const response = await this.post(batch);
       this.inFlight = undefined;
-      if (!response?.ok && isWanted()) this.isBehind = true;
+      if (!isTemporary(response)) {
+        this.confirmed = batch;
+        this.backlog.remove(batch);
+      } else if (isWanted()) {
+        this.save([batch]);
+      }
       return response;
     };
     const receipt = await withRetries<Receipt>(send, isWanted).catch(report);
     if (!isWanted()) return;
     this.waiting.shift();
-    if (this.isIdle) this.isBehind = false;
-    if (receipt) this.onReceipt(receipt, batch.visitor);
+    // The receipt of another page's batch can name an earlier visit.
+    if (receipt && batch.origin === this.origin) this.onReceipt(receipt, batch.visitor);
   }
 
-  private post(batch: Batch): Promise<Response | undefined> {
-    return attempt(this.url, { ...batch, ...this.context() });
+  private async post({ time, isSaved, ...batch }: Batch): Promise<Response | undefined> {
+    const body = { ...batch, ...this.context() };
+    const age = Math.max(0, Math.min(Date.now() - time, maxAgeMs));
+    if (isSaved || age > lateAfterMs) {
+      const response = await attempt(this.url, { ...body, ageMilliseconds: age });
+      // A server of release 5f47f1c refuses the age.
+      if (response?.status !== 422) return response;
+    }
+    return attempt(this.url, body);
   }
 }

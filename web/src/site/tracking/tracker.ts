@@ -41,12 +41,23 @@ export class Tracker implements PageListener {
     const context = () => ({ consent: this.consent ?? false, canChat: chatLink()?.canChat() ?? false });
     this.cookie = new VisitorCookie(site, settings);
     this.offers = new OfferPresenter(tag, (type, attributes) => this.record(type, attributes));
-    this.sender = new Sender(`${url}/events`, origin, new Backlog(site), widget, context, (receipt, visitor) => {
-      if (visitor !== this.visitor) return;
-      this.visit = { token: receipt.visit, visitor };
-      this.offers.receive(receipt, this.sender.isIdle);
-    });
+    const secret = () => this.visitor;
+    this.sender = new Sender(
+      `${url}/events`,
+      origin,
+      new Backlog(site),
+      secret,
+      widget,
+      context,
+      (receipt, visitor) => {
+        if (visitor !== this.visitor) return;
+        this.visit = { token: receipt.visit, visitor };
+        this.offers.receive(receipt, this.sender.isIdle);
+      },
+    );
     window.addEventListener(chatReadyEvent, () => this.visitor && this.sender.repeat());
+    // A phone can end a hidden page without a further event.
+    document.addEventListener("visibilitychange", () => document.hidden && this.sender.save());
     window.addEventListener("pagehide", () => {
       this.onNavigation();
       // Another tab may have withdrawn the consent.
@@ -94,7 +105,7 @@ export class Tracker implements PageListener {
     if (page === this.page || !this.visitor) return;
     this.leavePage();
     this.page = page;
-    this.sender.resume(this.visitor);
+    this.sender.resume();
     this.record("pageView", { path: location.pathname, title: document.title });
     if (query) this.record("search", { query });
   }

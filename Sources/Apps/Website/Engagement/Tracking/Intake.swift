@@ -13,6 +13,10 @@ final class Intake: Sendable {
         let id: String
         let origin: [String: String]
         let events: [VisitEvent]
+        /// Nil unless the request is late.
+        let occurredAt: Date?
+
+        var details: [String: String]? { events.last { $0.standard == .identify }?.attributes }
     }
 
     struct Receipt: Sendable {
@@ -83,7 +87,7 @@ final class Intake: Sendable {
     }
 
     /// Tries twice, because an erasure locks visitors in another order and can cause a deadlock.
-    private func commit(_ requests: [Request]) async throws -> [Result<Receipt, UnreadableData>] {
+    private func commit(_ requests: [Request]) async throws -> [Result<Receipt, any Error>] {
         do { return try await services.database.transaction { try await store(requests, in: $0) } } catch
             where Problem(error).status == 500
         {
@@ -93,51 +97,45 @@ final class Intake: Sendable {
 
     private func store(
         _ requests: [Request], in transaction: Transaction
-    ) async throws -> [Result<Receipt, UnreadableData>] {
+    ) async throws -> [Result<Receipt, any Error>] {
         let now = services.now
         var visitors = try await lockVisitors(of: requests, now: now, in: transaction)
-        var visits: [String: Visit] = [:]
-        var unreadable: [String: UnreadableData] = [:]
-        for row in try await transaction.query(
-            """
-            SELECT wanted, state FROM unnest(\(visitors.values.map(\.id))::text[]) AS wanted,
-                LATERAL (SELECT state FROM web_visits WHERE visitor = wanted ORDER BY number DESC LIMIT 1) AS latest
-            """)
-        {
-            let id: String = try row.get("wanted")
-            do {
-                visits[id] = try VisitBatch.visit(in: row)
-            } catch {
-                unreadable[id] = UnreadableData(
-                    reason: "The last visit of \(id) cannot be read. \(UnreadableData(error))")
-            }
-        }
+        let found = try await latestVisits(of: visitors.values.map(\.id), in: transaction)
+        var visits = found.visits
+        var late = try await LateRequests(among: requests, services, in: transaction)
         var batch = VisitBatch()
-        var receipts = [Result<Receipt, UnreadableData>]()
+        var receipts = [Result<Receipt, any Error>]()
         for request in requests {
             guard var visitor = visitors[request.key] else { throw Problem.unavailable("A visitor was not stored.") }
-            if let cause = unreadable[visitor.id] {
+            if let cause = found.unreadable[visitor.id] {
                 receipts.append(.failure(cause))
+                continue
+            }
+            if late.isErased(request) {
+                receipts.append(.failure(Problem.conflict("These events predate an erasure. Do not send them again.")))
                 continue
             }
             let site = request.site
             let latest = visits[visitor.id]
-            if let latest, latest.requests.contains(request.id) {
+            if let latest, latest.requests.contains(request.id) || late.isStored(request) {
                 receipts.append(
                     .success(Receipt(visit: latest, visitor: visitor, shown: latest.shownByRequest[request.id])))
                 continue
             }
+            late.add(request)
+            let time = request.occurredAt ?? now
             var visit =
-                latest.flatMap { $0.continues(at: now, within: site.visitLength) ? $0 : nil }
-                ?? Visit(id: Signer.randomID(), attributes: request.origin, after: latest, site.rules, now: now)
+                latest.flatMap { $0.continues(at: time, within: site.visitLength) ? $0 : nil }
+                ?? Visit(id: Signer.randomID(), attributes: request.origin, after: latest, site.rules, now: time)
             visit.requests = visit.requests.suffix(Self.rememberedRequests - 1) + [request.id]
             let before = visit.offers
-            let taken = batch.apply(request.events, to: &visit, of: visitor.id, on: site, now: now)
+            let taken = batch.apply(
+                request.events, to: &visit, of: visitor.id, on: site, now: time, request: request.id)
             visit.shownByRequest = visit.shownByRequest.filter { [requests = visit.requests] in
                 requests.contains($0.key)
             }
             visit.shownByRequest[request.id] = taken.last { $0.standard == .offerShown }?.attributes["actionMap"]
-            let details = request.events.last { $0.standard == .identify }?.attributes
+            let details = request.details
             if let email = details?["email"] {
                 try await visitor.identify(email, name: details?["name"], services, in: transaction)
             }
@@ -152,6 +150,28 @@ final class Intake: Sendable {
         try await batch.write(forJourneys: true, in: transaction)
         try await services.jobs.schedule(JourneyWriter.jobName, key: "all", at: now, in: transaction)
         return receipts
+    }
+
+    private func latestVisits(
+        of visitors: [String], in transaction: Transaction
+    ) async throws -> (visits: [String: Visit], unreadable: [String: UnreadableData]) {
+        var visits: [String: Visit] = [:]
+        var unreadable: [String: UnreadableData] = [:]
+        for row in try await transaction.query(
+            """
+            SELECT wanted, state FROM unnest(\(visitors)::text[]) AS wanted,
+                LATERAL (SELECT state FROM web_visits WHERE visitor = wanted ORDER BY number DESC LIMIT 1) AS latest
+            """)
+        {
+            let id: String = try row.get("wanted")
+            do {
+                visits[id] = try VisitBatch.visit(in: row)
+            } catch {
+                unreadable[id] = UnreadableData(
+                    reason: "The last visit of \(id) cannot be read. \(UnreadableData(error))")
+            }
+        }
+        return (visits, unreadable)
     }
 
     /// Creates those that are new. The rows are locked in order, because other instances do the same.

@@ -24,6 +24,9 @@ final class TrackingRoutes: Sendable {
             "canChat": FieldRule(note: "The page has the widget, and no chat is going on.", standard: false),
             "origin": FieldRule(note: "Counts only for the first events of a visit.", standard: [:]),
             "events": FieldRule(count: 1...20),
+            "ageMilliseconds": FieldRule(
+                .integer(0...Int64(LateRequests.longestAge * 1_000)),
+                note: "Dates delayed events. With it, a repetition is recognized after any number of requests."),
         ]
 
         let visitor: String
@@ -32,6 +35,7 @@ final class TrackingRoutes: Sendable {
         let canChat: Bool
         let origin: VisitOrigin
         let events: [VisitEvent]
+        let ageMilliseconds: Int?
 
         func problems() -> [FieldProblem] { events.enumerated().flatMap { $1.problems(at: "/events/\($0)") } }
     }
@@ -136,7 +140,9 @@ final class TrackingRoutes: Sendable {
         }
         let origin = input.origin.attributes(userAgent: call.request.headers[.userAgent] ?? "")
         let receipt = try await intake.store(
-            .init(site: site, key: key, id: input.requestId, origin: origin, events: input.events))
+            .init(
+                site: site, key: key, id: input.requestId, origin: origin, events: input.events,
+                occurredAt: input.ageMilliseconds.map { now - TimeInterval($0) / 1_000 }))
         let shown = receipt.shown
         return TrackingReceipt(
             visit: try VisitToken(visit: receipt.visit.id, actionMap: nil).signed(call.services),

@@ -18,7 +18,8 @@ struct VisitBatch {
     /// - Parameter visitor: nil for an imported visit.
     @discardableResult
     mutating func apply(
-        _ new: [VisitEvent], to visit: inout Visit, of visitor: String?, on site: Site, now: Date
+        _ new: [VisitEvent], to visit: inout Visit, of visitor: String?, on site: Site, now: Date,
+        request: String? = nil
     ) -> [VisitEvent] {
         let before = visit.offers
         var taken: [VisitEvent] = []
@@ -30,6 +31,7 @@ struct VisitBatch {
                 events.append([
                     "visit": .text(visit.id), "time": Self.time(time), "type": .text(stored.type),
                     "attributes": .object(stored.attributes.map { .init($0, .text($1)) }),
+                    "request": request.map { .text($0) } ?? .null,
                 ])
             }
         }
@@ -82,7 +84,8 @@ struct VisitBatch {
                     is_accepted = web_offers.is_accepted OR excluded.is_accepted, is_declined = excluded.is_declined,
                     is_engaged = web_offers.is_engaged OR excluded.is_engaged, is_converted = excluded.is_converted
             ), events AS (
-                INSERT INTO web_events (visit, time, type, attributes) SELECT visit, time, type, attributes
+                INSERT INTO web_events (visit, time, type, attributes, request)
+                SELECT visit, time, type, attributes, request
                 FROM json_populate_recordset(NULL::web_events, \(JSONValue.list(events).encodedText)) RETURNING id
             )
             INSERT INTO web_outbox (events) SELECT array_agg(id ORDER BY id) FROM events WHERE \(forJourneys)

@@ -68,11 +68,19 @@ struct VisitorData: AddressKeyedData {
             """
             DELETE FROM web_visitors WHERE id IN (SELECT id FROM web_visitors WHERE \(sql: condition)
                 ORDER BY key FOR UPDATE)
-            RETURNING id, CASE WHEN NOT (\(sql: keeping)) THEN record END AS record
+            RETURNING id, key, expires_at, CASE WHEN NOT (\(sql: keeping)) THEN record END AS record
             """)
         guard !rows.isEmpty else { return 0 }
         let ids: [String] = try rows.map { try $0.get("id") }
         try await anonymize(where: "visitor = ANY(\(ids))", in: transaction)
+        // Their browsers may still hold events.
+        let now = services.now
+        let keys: [String] = try rows.filter { try $0.get("expires_at", as: Date.self) > now }.map { try $0.get("key") }
+        try await transaction.query(
+            """
+            INSERT INTO web_erased_visitors SELECT unnest(\(keys)::text[]), \(now)::timestamptz
+            ON CONFLICT (key) DO UPDATE SET time = excluded.time
+            """)
         for case let record? in try rows.map({ try $0.optional("record", as: String.self) }) {
             try await services.jobs.schedule(VisitorRecords.eraseName, key: record, at: services.now, in: transaction)
         }
@@ -85,7 +93,9 @@ struct VisitorData: AddressKeyedData {
             let now = services.now
             let next: Date? = try await services.database.query(
                 """
+                WITH outdated AS (DELETE FROM web_erased_visitors WHERE time < \(now - LateRequests.longestAge))
                 SELECT least((SELECT min(expires_at) FROM web_visitors),
+                    (SELECT \(now + 3_600)::timestamptz FROM web_erased_visitors LIMIT 1),
                     (SELECT min(expires_at) FROM web_visits WHERE state IS NOT NULL)) AS next
                 """)[0].optional("next")
             guard let next else { return .done }
