@@ -121,7 +121,19 @@ def test_refused_tracking_events_follow_the_visitor_to_the_next_page(stack, inst
         ["/", "/tents", "done"],
     )
     assert visit["attributes"]["utmSource"] == "newsletter"
-    assert visitor.page.evaluate("Object.keys(sessionStorage).filter((key) => key.startsWith('tandem_events'))") == []
+    until_equal(visitor.saved_events, [])
+
+
+def test_a_page_warns_while_its_data_cannot_be_renewed(stack, instance, centre, people, engagement):
+    engagement.visitor().view("/tents")
+    page = people.signed_in(centre.user("Sue", ["supervisor"]), f"{instance.url}/engagement")
+    warning = page.get_by_text("parts of this page are out of date")
+    expect(page.get_by_role("table")).to_be_visible()
+
+    with overloaded(stack, instance, centre.abandoned()):
+        expect(warning).to_be_visible(timeout=120_000)
+
+    expect(warning).to_be_hidden()
 
 
 def test_a_stalled_upload_is_no_load(stack, instance):

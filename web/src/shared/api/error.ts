@@ -54,6 +54,11 @@ export function hasStatus(error: unknown, ...statuses: number[]): error is ApiEr
   return error instanceof ApiError && statuses.includes(error.status);
 }
 
+/** Returns whether a request failed because the server is busy or out of reach. */
+export function isTemporary(error: unknown): boolean {
+  return hasStatus(error, 0, 429, 502, 503, 504);
+}
+
 /** Returns a sentence for the user about anything that was thrown. */
 export function errorMessage(error: unknown): string {
   return error instanceof ApiError ? error.message : t("unexpected");

@@ -1,7 +1,10 @@
 import { useCallback, useEffect, useState } from "react";
 import { useLatest, useStore } from "../state";
+import { isTemporary } from "./error";
 import { connectionState } from "./events";
-import { isDegraded } from "./outage";
+import { isDegraded, outdatedLoads } from "./outage";
+
+const retryMs = 10_000;
 
 export interface Loaded<T> {
   /** The last result for the present key. It stays while a reload runs or fails. */
@@ -20,7 +23,8 @@ interface Outcome<T> {
 
 /**
  * Loads data, and again whenever a value in `key` changes. A superseded load is aborted and its result ignored.
- * A failed load is repeated when the connection, the database or the session returns.
+ * A failed load is repeated when the connection, the database or the session returns. While a temporary failure
+ * leaves old data on the page, the load is repeated and the shell shows a warning.
  *
  * @param keepPrevious Retain the previous key's data until the new data arrives, as a search result should.
  *   `isCurrent` is false meanwhile.
@@ -66,6 +70,7 @@ export function useLoad<T>(
 
   const isCurrent = outcome.key === currentKey;
   const loading = !isCurrent || outcome.round !== round;
+  useOutdated(isCurrent && outcome.data !== undefined && isTemporary(outcome.error), () => loading || reload());
   return {
     data: isCurrent || keepPrevious ? outcome.data : undefined,
     error: loading ? undefined : outcome.error,
@@ -73,4 +78,17 @@ export function useLoad<T>(
     isCurrent,
     reload,
   };
+}
+
+function useOutdated(isOutdated: boolean, retry: () => void): void {
+  const latestRetry = useLatest(retry);
+  useEffect(() => {
+    if (!isOutdated) return;
+    const timer = setInterval(() => document.hidden || latestRetry(), retryMs);
+    outdatedLoads.set(outdatedLoads.get() + 1);
+    return () => {
+      clearInterval(timer);
+      outdatedLoads.set(outdatedLoads.get() - 1);
+    };
+  }, [isOutdated, latestRetry]);
 }

@@ -1,6 +1,6 @@
 import offlineIcon from "icons/wifi-off.svg";
 import { useEffect, useState } from "react";
-import { connectionState, events, isDegraded } from "../api";
+import { connectionState, events, isDegraded, outdatedLoads } from "../api";
 import { useStore } from "../state";
 import { Banner, Button } from "../ui";
 import { t } from "./texts";
@@ -11,7 +11,8 @@ const graceMs = 1000;
 export function ConnectionBanner() {
   const state = useStore(connectionState);
   const isDown = state === "reconnecting" || state === "offline";
-  const hasProblem = useStore(isDegraded) || isDown;
+  const hasOutage = useStore(isDegraded);
+  const hasProblem = useStore(outdatedLoads) > 0 || hasOutage || isDown;
   const [isVisible, setVisible] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setVisible(hasProblem), hasProblem ? graceMs : 0);
@@ -22,7 +23,7 @@ export function ConnectionBanner() {
   if (!isDown) {
     return (
       <Banner tone="warning" flush>
-        {t("degraded")}
+        {t(hasOutage ? "degraded" : "outdated")}
       </Banner>
     );
   }

@@ -3,6 +3,7 @@ import { defineTexts } from "../text";
 export const t = defineTexts({
   goTo: "Go to {area}",
 
+  outdated: "The server is busy, so parts of this page are out of date. They will update by themselves.",
   reconnecting: "Connection lost. Reconnecting… Your drafts are safe.",
   degraded:
     "The database is unavailable. Text in open web chats still works, and you can accept, transfer and end. " +

@@ -1,4 +1,4 @@
-import { api, events, serverNow } from "../../../../shared/api";
+import { api, events, isTemporary, serverNow } from "../../../../shared/api";
 import type { TeamChat } from "../../../../shared/api/generated";
 import { reloader, Store } from "../../../../shared/state";
 import { toastError } from "../../../../shared/ui";
@@ -7,9 +7,11 @@ import { Drafts, draftKey } from "./Drafts";
 import { Outbox } from "./Outbox";
 
 export const ringMs = 45_000;
+const retryMs = 10_000;
 
 interface OpenThread {
   chat: string;
+  state: { get(): { error?: unknown } };
   reload: () => Promise<void>;
 }
 
@@ -45,10 +47,12 @@ export class Team {
       this.reload();
       this.reloadThreads();
     });
+    const retry = setInterval(() => this.reloadFailed(), retryMs);
     const stopDrafts = this.drafts.start();
     this.outbox.start();
     return () => {
       unsubscribe();
+      clearInterval(retry);
       stopDrafts();
       this.outbox.stop();
       this.meeting.get()?.leave();
@@ -90,6 +94,11 @@ export class Team {
 
   stopRinging(chat: string): void {
     this.ringing.set(this.ringing.get().filter((id) => id !== chat));
+  }
+
+  private reloadFailed(): void {
+    if (isTemporary(this.chats.get().error)) this.reload();
+    for (const { state, reload } of this.threads) if (isTemporary(state.get().error)) reload();
   }
 
   private reloadThreads(): Promise<unknown> {
