@@ -422,3 +422,10 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The database has lost writes. See /admin/recovery."
+
+      - alert: TandemErasuresDoubtful
+        expr: max(tandem_apps_health_level{check="doubtful-erasures"}) >= 3
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "A missed erasure may cover stored data. Run tandemctl doctor."

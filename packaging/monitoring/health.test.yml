@@ -215,6 +215,17 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'tandem_apps_health_level{instance="a",check="doubtful-erasures"}', values: 2x9 3 2x3 3x10}
+    alert_rule_test:
+      - {alertname: TandemErasuresDoubtful, eval_time: 10m, exp_alerts: []}
+      - alertname: TandemErasuresDoubtful
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "A missed erasure may cover stored data. Run tandemctl doctor."}
+
+  - interval: 1m
+    input_series:
       - {series: 'tandem_apps_health_level{instance="a",check="wal"}', values: 2x9 3 2x3 3x10}
     alert_rule_test:
       - {alertname: TandemWriteAheadLogGrowing, eval_time: 10m, exp_alerts: []}

@@ -314,6 +314,7 @@ class Examples:
             "/consents": self.consent,
             "/conversations/{id}/mail-draft": {},
             "/conversations/{id}/replies": {"text": "Hello", "clientId": uuid.uuid4().hex},
+            "/doubtful-erasures/settle": {"conversations": ["missing"], "action": "keep"},
             "/inbound-messages": {
                 "channel": self.account.channel,
                 "to": self.account.id,

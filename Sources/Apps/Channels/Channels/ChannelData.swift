@@ -3,7 +3,7 @@ import Database
 import Foundation
 
 /// Erases, exports and expires threads and the facts of their messages.
-struct ChannelData: WaitingData {
+struct ChannelData: WaitingData, ConversationAddressData {
     /// A provider can repeat a message for this long, so the hash of its id outlives an erasure until then.
     static let redeliveryDays = 7
     /// The identifiers that a customer with a row's `channel` and `address` can have.
@@ -13,15 +13,31 @@ struct ChannelData: WaitingData {
         AND NOT EXISTS (SELECT FROM channel_incoming WHERE thread = channel_threads.id AND content IS NOT NULL)
         """
 
+    let kind = "consents"
     let services: Services
 
     func conversations(after cursor: String, limit: Int) -> SQL {
         "SELECT conversation FROM channel_conversations WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit)"
     }
 
-    func eraseByAddress(of conversations: [String], receivedBy time: Date, in transaction: Transaction) async throws {
-        try await Consents(services, in: transaction).erase(where: Self.isConsent(of: conversations), receivedBy: time)
+    func addresses(of conversation: String, in transaction: Transaction) async throws -> [String] {
+        try await transaction.query(
+            """
+            SELECT channel || ':' || address AS handle
+            FROM channel_threads JOIN channel_conversations link ON thread = id WHERE link.conversation = \(conversation)
+            """
+        ).map { try $0.get("handle") }
     }
+
+    func erase(address: String, receivedBy time: Date, in transaction: Transaction) async throws {
+        let sender = Self.sender(address)
+        for one in Self.identifiers(of: sender.address, on: sender.channel) where try await services.isHeld(one) {
+            return
+        }
+        try await Consents(services, in: transaction).erase(where: Self.isConsent(under: address), receivedBy: time)
+    }
+
+    func arrivals(under address: String) -> SQL { Consents.arrivals(where: Self.isConsent(under: address)) }
 
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
         try await transaction.query("DELETE FROM consent_reviews WHERE conversation = ANY(\(conversations))")
@@ -125,6 +141,15 @@ struct ChannelData: WaitingData {
     /// A bare id, such as a customer number, could be another person's address on a messenger.
     private static func addresses(among identifiers: [String]) -> [String] {
         identifiers.filter { $0.hasPrefix("+") || $0.contains("@") }
+    }
+
+    private static func sender(_ handle: String) -> (channel: String, address: String) {
+        let channel = handle.unicodeScalars.prefix { $0 != ":" }
+        return (String(channel), String(handle.unicodeScalars.dropFirst(channel.count + 1)))
+    }
+
+    private static func isConsent(under handle: String) -> SQL {
+        "channel = \(sender(handle).channel) AND address = \(sender(handle).address)"
     }
 
     private static func isConsent(of conversations: [String]) -> SQL {

@@ -4,18 +4,19 @@ import Database
 import Foundation
 
 /// Erases and exports a customer's subscriptions and all of their posts, also those that reached no agent.
-struct SocialData: AddressKeyedData {
+struct SocialData: AddressKeyedData, ConversationAddressData {
     /// The customer's handle of a post's author.
     static let handle: SQL = "platform || ':' || (content->>'author')"
     /// Keeps the feed consumer from linking a conversation during its erasure.
     static let lock = "social conversations"
 
-    private let database: Database
+    let kind = "socialPosts"
+    private let services: Services
     /// By the kind of account.
     private var platforms: [String: SocialPlatform] = [:]
 
     init(_ services: Services) {
-        database = services.database
+        self.services = services
         for kind in services.providers(of: (any ChannelFeature.Type).self).flatMap({ $0.accountKinds }) {
             platforms[kind.info.path] = SocialPlatform(rawValue: kind.channel)
         }
@@ -33,10 +34,19 @@ struct SocialData: AddressKeyedData {
         "SELECT conversation FROM social_conversations WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit)"
     }
 
-    func eraseByAddress(of conversations: [String], receivedBy time: Date, in transaction: Transaction) async throws {
+    func addresses(of conversation: String, in transaction: Transaction) async throws -> [String] {
+        try await socialConversations(among: [conversation], in: transaction).map {
+            "\($1.rawValue):\($0.thread.address)"
+        }
+    }
+
+    func erase(address: String, receivedBy time: Date, in transaction: Transaction) async throws {
         try await transaction.lock(Self.lock)
-        let isTheirs = try await isByAuthor(of: conversations, in: transaction)
-        try await transaction.query("DELETE FROM social_posts WHERE \(sql: isTheirs) AND time <= \(time)")
+        try await erase(identifiers: services.withoutHeld([address]), receivedBy: time, in: transaction)
+    }
+
+    func arrivals(under address: String) -> SQL {
+        "SELECT time FROM social_posts WHERE author_key = ANY(\(Self.authors([address])))"
     }
 
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
@@ -54,7 +64,7 @@ struct SocialData: AddressKeyedData {
     }
 
     func export(_ subject: DataSubject, limit: Int) async throws -> KeyValuePairs<String, SQL> {
-        let isListed = try await isByAuthor(of: subject.conversations, in: database)
+        let isListed = try await isByAuthor(of: subject.conversations, in: services.database)
         return [
             "socialPostsByHandle": """
             SELECT \(sql: ListenedPost.item) FROM social_posts
@@ -78,7 +88,7 @@ struct SocialData: AddressKeyedData {
     }
 
     func export(_ conversations: [String], limit: Int) async throws -> KeyValuePairs<String, SQL> {
-        let isTheirs = try await isByAuthor(of: conversations, in: database)
+        let isTheirs = try await isByAuthor(of: conversations, in: services.database)
         return [
             "socialPosts": """
             SELECT \(sql: ListenedPost.item) FROM social_posts WHERE \(sql: isTheirs)

@@ -21,7 +21,7 @@ struct RollbackReport: APIModel {
         self.rollback = rollback
         mended = counts.mended
         open = counts.open
-        consequences = [
+        let losses: [String] = [
             "Notes, recordings, evaluations, and changes to channels, flows, knowledge and schedules are lost.",
             rollback.clusterSurvived
                 ? "Opt-outs of known customers return if the event feed covers the whole period (7 days by default). "
@@ -37,6 +37,17 @@ struct RollbackReport: APIModel {
                     + "wait as dead letters. Survey links of this period no longer work."
                 : "The cluster went back too: later conversations, customers and changes to queues are lost.",
         ]
+        consequences = try await Self.erasures(after: rollback, services) + losses
+    }
+
+    private static func erasures(after rollback: DatabaseRollback, _ services: Services) async throws -> [String] {
+        guard rollback.cause == .restore else { return [] }
+        let time = rollback.erasuresKnownAt.map { TandemJSON.text(of: $0) } ?? "the time when it was written"
+        let lost = rollback.clusterSurvived ? "the data under their addresses" : "their customers and data"
+        let known =
+            "The key file covers the erasures that had finished by \(time). Repeat later ones: \(lost) can be back."
+        let doubts = try await DoubtfulErasures(services: services).summary()
+        return [known] + (doubts.map { ["\($0) \(DoubtfulErasures.advice)"] } ?? [])
     }
 }
 

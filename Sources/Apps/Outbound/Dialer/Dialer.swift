@@ -42,15 +42,22 @@ private struct StartCheck: CampaignRunner {
 }
 
 /// Erases the contacts who have the number of an erased customer's call.
-private struct CalledContacts: PersonalData {
+private struct CalledContacts: ConversationAddressData {
+    let kind = "calledContacts"
     let services: Services
 
     func conversations(after cursor: String, limit: Int) -> SQL { "SELECT '' AS conversation WHERE false" }
     func erase(_ conversations: [String], in transaction: Transaction) {}
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> { [:] }
 
-    func eraseByAddress(of conversations: [String], receivedBy time: Date, in transaction: Transaction) async throws {
-        let numbers = try await services.withoutHeld(Calls.numbers(in: conversations, transaction))
-        try await ContactData.erase(addresses: numbers, receivedBy: time, services, in: transaction)
+    func addresses(of conversation: String, in transaction: Transaction) async throws -> [String] {
+        try await Calls.numbers(in: [conversation], transaction)
     }
+
+    func erase(address: String, receivedBy time: Date, in transaction: Transaction) async throws {
+        try await ContactData.erase(
+            addresses: services.withoutHeld([address]), receivedBy: time, services, in: transaction)
+    }
+
+    func arrivals(under address: String) -> SQL { ContactData.arrivals(under: address) }
 }

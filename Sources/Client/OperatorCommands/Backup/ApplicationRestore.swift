@@ -11,11 +11,11 @@ struct ApplicationRestore {
     private var route: String { "restores/\(ApplyRun.escaped(manifest["id"]?.shown ?? ""))" }
 
     /// Checks that the server accepts the backup. Returns whether an earlier run has already restored the database.
-    func begin(replacing: Bool, clusterSurvived: Bool) async throws -> Bool {
+    func begin(replacing: Bool, clusterSurvived: Bool, erasuresKnownAt: String?) async throws -> Bool {
         let input = JSONValue.object([
             "versions": manifest["versions"] ?? .null, "replace": .flag(replacing),
             "keyFingerprint": manifest["keyFingerprint"] ?? .null, "time": manifest["time"] ?? .null,
-            "clusterSurvived": .flag(clusterSurvived),
+            "clusterSurvived": .flag(clusterSurvived), "erasuresKnownAt": erasuresKnownAt.map(JSONValue.text) ?? .null,
         ])
         let response = try await backup.send("PUT", route, json: input, allowing: [404, 409])
         guard response.status != 404 else {

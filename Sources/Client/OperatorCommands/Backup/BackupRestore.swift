@@ -44,9 +44,10 @@ struct BackupRestore: AsyncParsableCommand {
         let clusterSurvived = applications == nil ? false : try await isSameCluster(as: backup.header)
         let extent = applications == nil ? "" : ", the database and the files"
         let content = applicationsOnly ? "The database and the files" : "\(backup.records) records\(extent)"
+        Console.complain("\(backup.digests.coverage) Repeat later ones after the restore.")
         try confirm.confirm("\(content) of \(file) are restored to \(options.servers.joined(separator: ", ")).")
         let hasDatabase = try await applications?.begin(
-            replacing: replaceApplications, clusterSurvived: clusterSurvived)
+            replacing: replaceApplications, clusterSurvived: clusterSurvived, erasuresKnownAt: backup.digests.knownAt)
         let refused = applicationsOnly ? [] : try await restoreCluster(from: file, keys: backup.keys)
         for (record, reason) in refused.prefix(20) { Console.complain("\(record): \(reason)") }
         if hasDatabase == false {

@@ -49,11 +49,11 @@ struct BackupWriter {
     }
 
     /// Writes all pages of a list into a file.
-    /// - Parameter appendix: returns further records, after the last page was read.
+    /// - Parameter appendix: receives the first page after the last one was read, and returns further records.
     /// - Returns: how many records the list has, and its first page.
     private func write(
         _ path: String, _ kind: BackupFile.Kind, of list: String,
-        appendix: () async throws -> [JSONValue] = { [] }
+        appendix: (JSONValue) async throws -> [JSONValue] = { _ in [] }
     ) async throws -> (count: Int, first: JSONValue) {
         let first = try await page(of: list, after: nil)
         var page = first
@@ -70,7 +70,7 @@ struct BackupWriter {
                 }
             }
             let count = file.count
-            for record in try await appendix() { try file.write(record) }
+            for record in try await appendix(first) { try file.write(record) }
             try file.finish()
             return (count, first)
         } catch {
@@ -117,8 +117,9 @@ struct BackupWriter {
         // The applications may have lost their database. A missing or damaged file is replaced all the same.
         _ = try? await BackupFile.read(path, .keys, identity: identity) { digests.take($0) }
         var obstacle: String?
-        let (count, first) = try await write(path, .keys, of: "backups/keys") {
+        let (count, first) = try await write(path, .keys, of: "backups/keys") { page in
             obstacle = try await digests.download(from: client)
+            if obstacle == nil { digests.knownAt = page["asOf"]?.shown }
             return digests.records
         }
         return WrittenKeys(

@@ -7,12 +7,22 @@ struct ErasureDigests {
     /// The name under which a restore uploads them.
     static let table = "erasure_digests"
     private static let field = "erasureDigest"
+    private static let timeField = "erasuresKnownAt"
     private static let participant = "tandem-apps"
     private static let batchSize = 10_000
 
     private var entries: Set<String> = []
+    /// The cluster's time before the last complete download. Earlier releases wrote none.
+    var knownAt: String?
 
-    var records: [JSONValue] { entries.sorted().map { .object([Self.field: .text($0)]) } }
+    var records: [JSONValue] {
+        let time: [JSONValue] = knownAt.map { [.object([Self.timeField: .text($0)])] } ?? []
+        return entries.sorted().map { JSONValue.object([Self.field: .text($0)]) } + time
+    }
+
+    var coverage: String {
+        "The key file covers the erasures that had finished by \(knownAt ?? "the time when it was written")."
+    }
 
     /// The contents to upload.
     var batches: [String] {
@@ -22,9 +32,10 @@ struct ErasureDigests {
         }
     }
 
-    /// Takes a record of the key file, if it is a hash.
+    /// Takes a record of the key file, if it is a hash or their time.
     mutating func take(_ record: JSONValue) {
         if let entry = record[Self.field]?.shown { entries.insert(entry) }
+        if let time = record[Self.timeField]?.shown { knownAt = time }
     }
 
     /// Adds the hashes that the applications have now.

@@ -60,5 +60,6 @@ struct BackupVerify: AsyncParsableCommand {
         let backup = try await VerifiedBackup(file, keys: keys, identity: encryption.identity)
         let rest = backup.manifest?["time"].map { "and the database and files as of \($0.shown)" }
         Console.say("\(file) is complete: \(backup.records) records, \(rest ?? "but no database or files").")
+        Console.say(backup.digests.coverage)
     }
 }

@@ -266,7 +266,7 @@ def test_each_role_can_use_exactly_its_routes(document, user_operations, example
         if role == "integration" and operation.spec.get("x-permission") == "caseSystems.route":
             refused(user.api.request(**examples.request(operation)), 403)  # Only the case system's own client may.
             continue
-        if role in ("integration", "compliance") and re.match("/contact-erasures|/retention($|/)", operation.path):
+        if role in ("integration", "compliance") and re.match(r"/\w+-erasures|/retention($|/)", operation.path):
             refused(user.api.request(**examples.request(operation)), 403)  # It needs access to all divisions.
             continue
         if role == "supervisor" and str(operation) in ("GET /desk-phones/{id}", "GET /staff-profiles/{id}"):

@@ -5,10 +5,10 @@ import pytest
 from support.api import refused
 from support.backups import back_up, restore, roll_back, run_backup
 from support.centre import Centre
-from support.erasure import end_conversation, lagging_erasure, wait_for_erasure
+from support.erasure import Sender, doubtful_data, end_conversation, lagging_erasure, missed_events, wait_for_erasure
 from support.feed import sql, stalled
 from support.fixtures import own_stack
-from support.inbox import Inbox, filtered, raw_mail
+from support.inbox import filtered
 from support.marker import new_marker, traces
 from support.outbound import Outbound
 from support.stack import Stack
@@ -16,21 +16,6 @@ from support.visitor import message
 from support.waiting import until_equal
 
 stack = own_stack()
-
-
-class Sender:
-    """A customer whose address only an ended conversation has."""
-
-    def __init__(self, centre, name):
-        self.inbox = Inbox(centre, f"for-{name}")
-        self.address = centre.email(name)
-        self.inbox.deliver(raw_mail(From=self.address))
-        self.path = end_conversation(centre, self.inbox.queue)
-        centre.admin.call("PATCH", self.path, {"emails": []})
-        until_equal(lambda: centre.admin.get("/customers", email=self.address)["items"], [])
-
-    def send_spam(self, subject):
-        self.inbox.deliver(raw_mail(From=self.address, Subject=subject, X_Spam="Yes"))
 
 
 @pytest.fixture
@@ -43,14 +28,10 @@ def test_after_a_gap_in_the_feed_only_the_later_mail_stays(stack, shared_stack, 
     zoe = Sender(centre, "zoe")
     zoe.send_spam("Earlier")
     filtered(centre, 1)
-    move = "UPDATE feed_positions SET position = '{}' WHERE consumer = 'erasure'"
-    sql(stack, move.format("damaged"))
-    wait_for_erasure(stack.admin, erasure := stack.admin.delete(zoe.path), "awaitingApplications")
-    zoe.send_spam("Later")
-    filtered(centre, 2)
-
-    # Another cluster's position gets 410, as an expired one does.
-    sql(stack, move.format(shared_stack.admin.get("/feed", after="now")["next"]))
+    with missed_events(stack, shared_stack):
+        wait_for_erasure(stack.admin, erasure := stack.admin.delete(zoe.path), "awaitingApplications")
+        zoe.send_spam("Later")
+        filtered(centre, 2)
 
     wait_for_erasure(stack.admin, erasure)
     assert filtered(centre, 1)[0]["subject"] == "Later"
@@ -88,6 +69,7 @@ def test_a_restore_tells_an_erased_conversation_from_one_that_retention_has_dele
 
     addresses = "SELECT unnest(addresses) FROM contacts"
     assert sql(stack, addresses) == [expired.address]
+    until_equal(lambda: doubtful_data(stack), set())
     with Stack() as new:
         restore(new, tmp_path)
         assert sql(new, addresses) == [expired.address]

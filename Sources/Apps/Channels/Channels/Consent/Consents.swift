@@ -121,6 +121,14 @@ package struct Consents: Sendable {
         try await erase(where: "address = ANY(\(addresses))", receivedBy: time)
     }
 
+    /// Returns a query with the column `time`, for the rows that an erasure changes.
+    package static func arrivals(where isTheirs: SQL) -> SQL {
+        """
+        SELECT unnest(ARRAY[time, coalesce(renewed_at, time)]) AS time FROM consents WHERE \(sql: isTheirs)
+        UNION ALL SELECT time FROM consent_reviews WHERE \(sql: isTheirs)
+        """
+    }
+
     func erase(where isTheirs: SQL, receivedBy time: Date) async throws {
         try await database.query(
             """

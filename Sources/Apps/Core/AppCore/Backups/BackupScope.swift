@@ -27,6 +27,10 @@ struct BackupScope: Sendable {
             "ALTER TABLE restores ADD COLUMN fingerprint text; " + ErasureDigests.schema + InputsInFlight.schema,
             "ALTER TABLE restores ADD taken_at timestamptz, ADD cluster_survived boolean NOT NULL DEFAULT false;",
             [DatabaseStore.schema, BackupRuns.schema, DatabaseRollbacks.schema, ReplacedFiles.schema].joined(),
+            """
+            ALTER TABLE restores ADD erasures_known_at timestamptz;
+            ALTER TABLE database_rollbacks ADD erasures_known_at timestamptz;
+            """,
         ])
     private static let ownTables = [
         "migrations", "backups", "restores", "restore_batches", "erasure_digests", "file_chunks", "backup_runs",

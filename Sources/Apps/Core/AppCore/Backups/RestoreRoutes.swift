@@ -10,6 +10,7 @@ struct RestoreRoutes {
             "keyFingerprint": FieldRule(
                 .text(1...100), note: "That of the backup. It is the key of the erasures' hashes."),
             "time": FieldRule(note: "That of the backup. The repair covers what followed; by default a year."),
+            "erasuresKnownAt": FieldRule(note: "The time of the key file, for the report."),
             "clusterSurvived": FieldRule(note: "The cluster is the one that was backed up.", standard: .flag(false)),
         ]
 
@@ -17,6 +18,7 @@ struct RestoreRoutes {
         let replace: Bool
         let keyFingerprint: String?
         let time: Date?
+        let erasuresKnownAt: Date?
         let clusterSurvived: Bool
     }
 

@@ -20,6 +20,7 @@ struct Restores: Sendable {
     private struct Due: Decodable {
         let versions: [String: Int]
         let takenAt: Date?
+        let erasuresKnownAt: Date?
         let clusterSurvived: Bool
     }
 
@@ -92,8 +93,9 @@ struct Restores: Sendable {
             try await transaction.query("DELETE FROM restores")
             try await transaction.query(
                 """
-                INSERT INTO restores (id, versions, fingerprint, taken_at, cluster_survived)
-                VALUES (\(id), \(json), \(input.keyFingerprint), \(input.time), \(input.clusterSurvived))
+                INSERT INTO restores (id, versions, fingerprint, taken_at, cluster_survived, erasures_known_at)
+                VALUES (\(id), \(json), \(input.keyFingerprint), \(input.time), \(input.clusterSurvived),
+                    \(input.erasuresKnownAt))
                 """)
         }
     }
@@ -155,7 +157,7 @@ struct Restores: Sendable {
         }
         try await DatabaseRollbacks(services).record(
             .restore, id: Signer.randomID(), since: due.takenAt ?? services.now - Self.assumedAge,
-            clusterSurvived: due.clusterSurvived, in: transaction)
+            clusterSurvived: due.clusterSurvived, erasuresKnownAt: due.erasuresKnownAt, in: transaction)
         try await transaction.query("UPDATE restores SET state = 'done'")
         try await services.hub.publish(Self.signal, onCommitOf: transaction)
         return true

@@ -96,6 +96,7 @@ package struct ErasedIdentifiers: Sendable {
         for case let data as any WaitingData in services.addressKeyedData {
             try await data.eraseWaiting(from: spellings, receivedBy: time, in: transaction)
         }
+        try await DoubtfulErasures(services: services).refresh(spellings, in: transaction)
         // A job has no content, but another system's error can quote an address.
         try await transaction.query(
             "UPDATE jobs SET last_error = 'Erased' WHERE last_error ILIKE ANY(\(spellings.map(SQL.containing)))")

@@ -35,6 +35,7 @@ struct ErasureConfirmation {
     private func isFinished(_ erasure: AwaitedErasure) async throws -> Bool {
         guard try await !hasFailingConversation(erasure) else { return false }
         for feature in features where try await !feature.hasFinished(erasure) { return false }
+        guard try await !DoubtfulErasures(services: services).delay(erasure) else { return false }
         return try await InputsInFlight(services).finish(erasure)
     }
 

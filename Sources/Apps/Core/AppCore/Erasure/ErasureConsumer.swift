@@ -12,11 +12,6 @@ struct ErasureConsumer: FeedConsumer {
         let conversation: String
     }
 
-    /// The event's own time is that of the resynchronization, so that its failure holds back every earlier erasure.
-    private struct MissedErasure: Decodable {
-        let erasedAt: Date
-    }
-
     private struct Purged: Decodable {
         let erasure: String
         let customers: [String]
@@ -38,6 +33,7 @@ struct ErasureConsumer: FeedConsumer {
     private var cluster: TandemClient { services.erasureClient }
     private var deferred: DeferredEvents { DeferredEvents(self, services) }
     private var digests: ErasureDigests { ErasureDigests(services: services) }
+    var doubts: DoubtfulErasures { DoubtfulErasures(services: services) }
     var confirmation: ErasureConfirmation {
         ErasureConfirmation(services: services, features: features, deferred: deferred)
     }
@@ -51,26 +47,28 @@ struct ErasureConsumer: FeedConsumer {
     }
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
-        func conversations(_ type: EventType) -> [String] {
+        func conversations(_ type: EventType) -> [(id: String, time: Date)] {
             events.filter { $0.typeValue == type }
-                .map { String($0.subject.trimmingPrefix("conversation/")) }
+                .map { (String($0.subject.trimmingPrefix("conversation/")), $0.time) }
         }
-        var times: [String: Date] = [:]
+        var times: [String: ErasureTime] = [:]
         for event in events where [.conversationErased, .erasureConversationErased].contains(event.typeValue) {
             let isOwn = event.typeValue == .conversationErased
             let own = String(event.subject.trimmingPrefix("conversation/"))
             let id = isOwn ? own : try event.data(as: ConversationErased.self).conversation
-            let time = (try? event.data(as: MissedErasure.self))?.erasedAt ?? event.time
-            times[id] = min(time, times[id] ?? time)
+            let time = (try? event.data(as: ErasureTime.self)) ?? ErasureTime(earliest: event.time, isExact: true)
+            times[id] = ErasureTime.best(of: time, times[id])
         }
-        let erased = conversations(.conversationErased)
+        let erased = conversations(.conversationErased).map(\.id)
         try await ErasedConversations.add(erased, in: transaction)
         for (id, time) in times {
             let isTimely = try await eraseByAddress(of: id, at: time, in: transaction)
             try await digests.add(conversation: id, at: isTimely ? time : nil, in: transaction)
         }
         try await erase(times.keys.sorted(), in: transaction)
-        try await expire(conversations(.conversationDeleted), in: transaction)
+        let expired = conversations(.conversationDeleted)
+        try await expire(expired.map(\.id), in: transaction)
+        try await doubts.remove(missing: expired, in: transaction)
         let customers = events.filter { $0.typeValue == .customerErased }
             .map { (String($0.subject.trimmingPrefix("customer/")), $0.time) }
         try await erase(customers: customers, in: transaction)
@@ -89,12 +87,15 @@ struct ErasureConsumer: FeedConsumer {
         // The cluster can be a new one.
         try await services.jobs.schedule(ProtectionTransfer.name, key: "", at: services.now)
         // An unknown conversation stays: an empty or wrong cluster must not make the applications delete their data.
-        try await lookUpStoredConversations(in: database) { erased, _ in
+        try await lookUpStoredConversations(in: database) { erased, unknown in
+            if !unknown.isEmpty { try await database.transaction { try await doubts.add(missing: unknown, in: $0) } }
             guard !erased.isEmpty else { return }
+            // An event has the present time, so that its failure holds back every earlier erasure.
             let events = try erased.map { id, time in
                 try TandemEvent(
                     missed: "conversation.erased", subject: "conversation/\(id)",
-                    data: ["erasedAt": .text(TandemJSON.text(of: time))], at: services.now)
+                    data: ["earliest": .text(TandemJSON.text(of: time.earliest)), "isExact": .flag(time.isExact)],
+                    at: services.now)
             }
             try await database.transaction { try await deferred.applyOrDefer(events, in: $0) }
         }
@@ -104,6 +105,25 @@ struct ErasureConsumer: FeedConsumer {
             let event = try TandemEvent(
                 missed: "erasure.purged", subject: "erasure/\(erasure)", data: data, at: services.now)
             try await database.transaction { try await deferred.applyOrDefer([event], in: $0) }
+        }
+    }
+
+    /// Applies an officer's decision on one of the ``DoubtfulErasures``. Returns false if it is not listed.
+    /// - Parameter time: nil to keep the data.
+    func settle(_ id: String, erasedAt time: Date?, by user: Principal) async throws -> Bool {
+        // The cluster can have got the conversation back, or a new one with its id.
+        let isLive = try await lookUp(id)?.isErased == false
+        return try await services.database.transaction { transaction in
+            guard let listed = try await doubts.settle(id, erasingUntil: time, in: transaction) else { return false }
+            if let time, !isLive {
+                let decided = ErasureTime(earliest: min(time, listed), isExact: true)
+                try await digests.add(conversation: id, at: decided, in: transaction)
+                try await erase([id], in: transaction)
+            }
+            try await AuditLog.record(
+                kind: "doubtful-erasures", id: id, before: nil, after: ["command": time == nil ? "keep" : "erase"],
+                by: user, at: services.now, in: transaction)
+            return true
         }
     }
 
@@ -119,19 +139,23 @@ struct ErasureConsumer: FeedConsumer {
 
     /// Applies the erasures since a backup to its rows. A restored cluster lacks the conversations of erased customers.
     ///
-    /// Retention also removes conversations, so a missing one leads to its addresses only if it has a hash. Release
+    /// Retention also removes conversations, so the addresses of a missing one without a hash are doubtful. Release
     /// 5f47f1c stored none: what a cluster from its backup lacks counts as erased, after all of the backup's rows.
     func eraseFromRestored(clusterSurvived: Bool, in transaction: Transaction) async throws {
         try await digests.addRestored(in: transaction)
         let needsHash = try await digests.areKnownToBackup(in: transaction) || clusterSurvived
-        let assumedTime: Date? = needsHash ? nil : .distantFuture
+        let assumedTime = needsHash ? nil : ErasureTime(earliest: .distantFuture, isExact: true)
+        try await repeatSettlements(in: transaction)
         try await lookUpStoredConversations(in: transaction) { erased, unknown in
             try await ErasedConversations.insert(Array(erased.keys), in: transaction)
             let gone = erased.keys.sorted() + unknown
             let recorded = try await digests.times(ofConversations: gone, in: transaction)
             for id in gone {
-                guard let time = recorded[id] ?? erased[id] ?? assumedTime else { continue }
-                try await eraseByAddress(of: id, at: time, in: transaction)
+                if let time = ErasureTime.best(of: recorded[id], erased[id]) ?? assumedTime {
+                    try await eraseByAddress(of: id, at: time, in: transaction)
+                } else {
+                    try await doubts.add(addressesOf: id, isErased: false, at: services.now, in: transaction)
+                }
             }
             try await erase(gone, in: transaction)
         }
@@ -145,6 +169,17 @@ struct ErasureConsumer: FeedConsumer {
             }
         }
         try await ErasedIdentifiers(services).eraseFromRestored(in: transaction)
+    }
+
+    /// Settles the backup's doubtful erasures whose time has become known since.
+    private func repeatSettlements(in transaction: Transaction) async throws {
+        var page = [""]
+        while let cursor = page.last {
+            page = try await doubts.page(after: cursor, limit: Self.lookupLimit, in: transaction).map(\.conversation)
+            for (id, time) in try await digests.times(ofConversations: page, in: transaction) where time.isExact {
+                try await doubts.settle(id, erasingUntil: time.earliest, in: transaction)
+            }
+        }
     }
 
     /// Without a time the erasure is a repetition, and leaves alone what is stored by address.
@@ -166,12 +201,21 @@ struct ErasureConsumer: FeedConsumer {
 
     /// Returns false, and does nothing, for the conversation of a ``LateErasure``.
     @discardableResult
-    private func eraseByAddress(of id: String, at time: Date, in transaction: Transaction) async throws -> Bool {
-        let timely = try await InputsInFlight(services).withoutLate([id], in: transaction)
-        guard !timely.isEmpty else { return false }
-        for feature in features {
-            try await feature.eraseByAddress(of: timely, receivedBy: time, in: transaction)
+    private func eraseByAddress(of id: String, at time: ErasureTime, in transaction: Transaction) async throws -> Bool {
+        guard try await !InputsInFlight(services).withoutLate([id], in: transaction).isEmpty else { return false }
+        var addresses: [String] = []
+        for case let data as any ConversationAddressData in features {
+            for address in Set(try await data.addresses(of: id, in: transaction)).sorted() {
+                try await data.erase(address: address, receivedBy: time.earliest, in: transaction)
+                addresses.append(address)
+            }
         }
+        if time.isExact {
+            try await doubts.settle(id, erasingUntil: time.earliest, in: transaction)
+        } else {
+            try await doubts.add(addressesOf: id, isErased: true, at: services.now, in: transaction)
+        }
+        try await doubts.refresh(addresses, in: transaction)
         return true
     }
 
@@ -192,7 +236,8 @@ struct ErasureConsumer: FeedConsumer {
 
     /// Below version floor 3 the cluster stores no time of an erasure. The conversation's end is the earliest possible.
     private func lookUpStoredConversations(
-        in database: some SQLExecutor, eachPage: (_ erased: [String: Date], _ unknown: [String]) async throws -> Void
+        in database: some SQLExecutor,
+        eachPage: (_ erased: [String: ErasureTime], _ unknown: [String]) async throws -> Void
     ) async throws {
         for feature in features {
             var page = [""]
@@ -203,7 +248,10 @@ struct ErasureConsumer: FeedConsumer {
                     for id in page { group.addTask { (id, try await lookUp(id)) } }
                     return try await group.reduce(into: [String: Conversation]()) { $0[$1.0] = $1.1 }
                 }
-                let erased = found.filter(\.value.isErased).mapValues { $0.erasedAt ?? $0.endedAt ?? $0.createdAt }
+                let erased = found.filter(\.value.isErased).mapValues {
+                    ErasureTime(earliest: $0.erasedAt ?? $0.endedAt ?? $0.createdAt, isExact: $0.erasedAt != nil)
+                }
+                try await doubts.remove(missing: found.map { ($0.key, $0.value.createdAt) }, in: database)
                 try await eachPage(erased, page.filter { found[$0] == nil })
             }
         }

@@ -10,7 +10,8 @@ import Foundation
 /// Each hash has a number that rises in the order of commits. A backup stores the highest one. `covers_until` is
 /// the time up to which data under the identifier is erased.
 ///
-/// An erased conversation has a hash with the number 0, which stands for its addresses.
+/// An erased conversation has a hash that stands for its addresses. Its number is 0, or -1 if the time is only a lower
+/// bound.
 struct ErasureDigests {
     static let schema = """
         CREATE TABLE erasure_digests (
@@ -52,30 +53,32 @@ struct ErasureDigests {
     }
 
     /// - Parameter time: nil if the erasure does not extend to the conversation's addresses. A repetition keeps that.
-    func add(conversation: String, at time: Date?, in transaction: Transaction) async throws {
+    func add(conversation: String, at time: ErasureTime?, in transaction: Transaction) async throws {
         try await transaction.query(
             """
             INSERT INTO erasure_digests AS old (digest, number, covers_until)
-            SELECT \(sql: Self.conversationDigest(key: "\(services.signer.fingerprint)::text")), 0,
-                \(time ?? Date(timeIntervalSince1970: 0))::timestamptz
+            SELECT \(sql: Self.conversationDigest(key: "\(services.signer.fingerprint)::text")),
+                \(time?.isExact == false ? -1 : 0)::bigint, \(time?.earliest ?? Date(timeIntervalSince1970: 0))::timestamptz
             FROM unnest(\([conversation])::text[]) AS identifier
-            ON CONFLICT (digest) DO UPDATE SET covers_until = greatest(old.covers_until, excluded.covers_until)
+            ON CONFLICT (digest) DO UPDATE SET number = greatest(old.number, excluded.number),
+                covers_until = greatest(old.covers_until, excluded.covers_until)
             WHERE old.covers_until > 'epoch'
             """)
     }
 
-    /// Returns the `covers_until` of those that have a hash.
-    func times(ofConversations ids: [String], in transaction: Transaction) async throws -> [String: Date] {
+    /// Returns the times of those that have a hash.
+    func times(ofConversations ids: [String], in transaction: Transaction) async throws -> [String: ErasureTime] {
         guard !ids.isEmpty else { return [:] }
         let rows = try await transaction.query(
             """
-            SELECT identifier, (
-                SELECT min(covers_until) FROM erasure_digests WHERE digest = ANY(ARRAY(
-                    SELECT \(sql: Self.conversationDigest(key: "fingerprint")) FROM (\(sql: keys)) AS keys))) AS time
-            FROM unnest(\(ids)::text[]) AS identifier
+            SELECT identifier, covers_until AS earliest, number = 0 AS is_exact
+            FROM unnest(\(ids)::text[]) AS identifier, LATERAL (
+                SELECT * FROM erasure_digests WHERE digest = ANY(ARRAY(
+                    SELECT \(sql: Self.conversationDigest(key: "fingerprint")) FROM (\(sql: keys)) AS keys))
+                ORDER BY number DESC, covers_until LIMIT 1) AS best
             """)
-        var times: [String: Date] = [:]
-        for row in rows { times[try row.get("identifier")] = try row.optional("time", as: Date.self) }
+        var times: [String: ErasureTime] = [:]
+        for row in rows { times[try row.get("identifier")] = try row.decode(ErasureTime.self) }
         return times
     }
 

@@ -9,9 +9,6 @@ package protocol PersonalData: Sendable {
     func conversations(after cursor: String, limit: Int) -> SQL
     /// Deletes everything that is stored for these conversations. It must be safe to repeat after a rollback.
     func erase(_ conversations: [String], in transaction: Transaction) async throws
-    /// Deletes what had arrived from these conversations' addresses when they were erased. It runs for all features
-    /// before any erases the conversations themselves.
-    func eraseByAddress(of conversations: [String], receivedBy time: Date, in transaction: Transaction) async throws
     /// Deletes the data of conversations whose retention period is over. By default it erases them.
     func expire(_ conversations: [String], in transaction: Transaction) async throws
     /// Returns the same data for the customer's export, as one query for each named list. Each has the JSON column
@@ -36,9 +33,6 @@ package protocol PersonalData: Sendable {
 }
 
 extension PersonalData {
-    package func eraseByAddress(
-        of conversations: [String], receivedBy time: Date, in transaction: Transaction
-    ) async throws {}
     package func customers(after cursor: String, limit: Int) -> SQL? { nil }
     package func erase(customers: [String], in transaction: Transaction) async throws {}
     package func export(customers: [String], limit: Int) -> KeyValuePairs<String, SQL> { [:] }

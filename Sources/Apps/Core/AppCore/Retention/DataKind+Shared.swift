@@ -51,7 +51,8 @@ extension DataKind {
         ).expiring(ExpiryRule("jobs", heldBy: [.conversation()]) { "state <> 'pending' AND run_at < \($0)" }),
         configured("configuration"),
         withConversation("erased_conversations"),
-        consent.tables("erasure_digests", bound: "One hash for each erased address and conversation"),
+        consent.tables("erasure_digests", bound: "One hash for each erased address and conversation")
+            .tables("doubtful_erasures", bound: "Until you settle the entry"),
         working.tables("routed_inputs", bound: "\(InputsInFlight.days) days").sweeping(InputsInFlight.expiry),
         working.tables("migrations", "feed_positions", "retention_defaults", "retention_horizons", bound: "Fixed rows")
             .tables("feed_deferred", bound: "Until the event is applied")

@@ -11,6 +11,7 @@ package struct DatabaseRollback: APIModel {
     package static let rules = [
         "since": FieldRule(note: "The database went back to about this time."),
         "clusterSurvived": FieldRule(note: "False if the cluster was restored too."),
+        "erasuresKnownAt": FieldRule(note: "The time of a restore's key file. It lacks the erasures that ended later."),
         "repairedAt": FieldRule(note: "Absent while conversations are being checked."),
         "acceptedAt": FieldRule(note: "Absent until an administrator accepts the loss. No campaign starts before."),
     ]
@@ -22,6 +23,7 @@ package struct DatabaseRollback: APIModel {
     package let since: Date
     package let detectedAt: Date
     package let clusterSurvived: Bool
+    package let erasuresKnownAt: Date?
     package let repairedAt: Date?
     package let acceptedAt: Date?
 

@@ -91,13 +91,13 @@ package struct DatabaseRollbacks: Sendable {
     /// Adds a rollback or confirms a suspected one, and schedules its repair.
     package func record(
         _ cause: DatabaseRollback.Cause, id: String, since: Date, clusterSurvived: Bool = true,
-        in transaction: Transaction
+        erasuresKnownAt: Date? = nil, in transaction: Transaction
     ) async throws {
         let now = services.now
         let rows = try await transaction.query(
             """
-            INSERT INTO database_rollbacks AS old
-            VALUES (\(id), \(cause.rawValue), \(min(since, now)), \(now), \(clusterSurvived))
+            INSERT INTO database_rollbacks AS old (id, cause, since, detected_at, cluster_survived, erasures_known_at)
+            VALUES (\(id), \(cause.rawValue), \(min(since, now)), \(now), \(clusterSurvived), \(erasuresKnownAt))
             ON CONFLICT (id) DO UPDATE SET cause = excluded.cause, repaired_at = NULL, phase = DEFAULT, cursor = NULL
             WHERE old.cause = 'suspected' RETURNING *
             """)

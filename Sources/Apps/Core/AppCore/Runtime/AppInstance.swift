@@ -89,7 +89,7 @@ package struct AppInstance: Service {
             feature: "core",
             [
                 JobQueue.schema, ConfigurationTables.schema, ConfigurationTables.secrets, FeedPositions.schema,
-                ErasedConversations.schema, DeferredEvents.schema, JobQueue.tracing,
+                ErasedConversations.schema, DeferredEvents.schema, JobQueue.tracing, DoubtfulErasures.schema,
             ])
         return [core] + features.map { Migrations(feature: $0.name, $0.migrations) }
     }
@@ -109,6 +109,8 @@ package struct AppInstance: Service {
         registry.feedConsumers.append(erasure)
         registry.jobs += [erasure.confirmation.job] + InputsInFlight(services).jobs
         registry.routes.append(CustomerExport(services: services, features: erasure.features).route)
+        registry.routes += DoubtfulErasureRoutes(erasure: erasure).routes
+        services.health.register(erasure.doubts.check)
         let scope = BackupScope(features, migrations)
         let backups = Backups(scope, services, logger)
         let restores = Restores(scope, erasure, services, logger)

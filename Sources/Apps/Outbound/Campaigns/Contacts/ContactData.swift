@@ -4,18 +4,31 @@ import Database
 import Foundation
 
 /// Erases and exports the contacts and attempts that have the addresses of a customer's profile or conversations.
-package struct ContactData: AddressKeyedData {
+package struct ContactData: AddressKeyedData, ConversationAddressData {
+    package let kind = "contacts"
     let services: Services
 
     package func conversations(after cursor: String, limit: Int) -> SQL {
         "SELECT DISTINCT conversation FROM campaign_attempts WHERE conversation > \(cursor) ORDER BY 1 LIMIT \(limit)"
     }
 
-    package func eraseByAddress(
-        of conversations: [String], receivedBy time: Date, in transaction: Transaction
-    ) async throws {
-        let free = try await services.withoutHeld(addresses(of: conversations, in: transaction))
-        try await Self.erase(addresses: free, receivedBy: time, services, in: transaction)
+    package func addresses(of conversation: String, in transaction: Transaction) async throws -> [String] {
+        try await addresses(of: [conversation], in: transaction)
+    }
+
+    package func erase(address: String, receivedBy time: Date, in transaction: Transaction) async throws {
+        try await Self.erase(addresses: services.withoutHeld([address]), receivedBy: time, services, in: transaction)
+    }
+
+    package func arrivals(under address: String) -> SQL { Self.arrivals(under: address) }
+
+    package static func arrivals(under address: String) -> SQL {
+        """
+        \(sql: Consents.arrivals(where: "address = \(address)"))
+        UNION ALL SELECT saved_at FROM contacts WHERE addresses && \([address])::text[]
+        UNION ALL SELECT began FROM campaign_attempts WHERE address = \(address)
+        UNION ALL SELECT time FROM do_not_contact WHERE id = \(address.digest) AND address IS NOT NULL
+        """
     }
 
     package func erase(_ conversations: [String], in transaction: Transaction) async throws {

@@ -7,7 +7,8 @@ import TandemSDK
 
 /// Erases and exports filtered mail: by the customer that it is linked to, and by the addresses of the
 /// profile and its conversations. It also covers spooled mail.
-struct FilteredMailData: WaitingData {
+struct FilteredMailData: WaitingData, ConversationAddressData {
+    let kind = "filteredMail"
     let services: Services
 
     /// No row belongs to a conversation.
@@ -15,12 +16,17 @@ struct FilteredMailData: WaitingData {
 
     func erase(_ conversations: [String], in transaction: Transaction) async throws {}
 
-    func eraseByAddress(of conversations: [String], receivedBy time: Date, in transaction: Transaction) async throws {
-        let condition = try await Self.isParty(of: conversations, in: transaction)
-        let rows = try await transaction.query("SELECT DISTINCT party FROM mail_filtered WHERE \(sql: condition)")
-        try await erase(
-            identifiers: services.withoutHeld(rows.map { try $0.get("party") }), receivedBy: time, in: transaction)
+    func addresses(of conversation: String, in transaction: Transaction) async throws -> [String] {
+        let condition = try await Self.isParty(of: [conversation], in: transaction)
+        return try await transaction.query("SELECT DISTINCT party FROM mail_filtered WHERE \(sql: condition)")
+            .map { try $0.get("party") }
     }
+
+    func erase(address: String, receivedBy time: Date, in transaction: Transaction) async throws {
+        try await erase(identifiers: services.withoutHeld([address]), receivedBy: time, in: transaction)
+    }
+
+    func arrivals(under address: String) -> SQL { "SELECT time FROM mail_filtered WHERE party = \(address)" }
 
     func storedIdentifiers(in transaction: Transaction) async throws -> SQL {
         let spooled = try await SpooledSenders(services: services, transaction: transaction).all()
