@@ -101,3 +101,19 @@ def test_a_widget_session_keeps_a_newer_conversation_without_the_visitors_detail
 
     assert visitor.texts() == ["Another matter"]
     assert "web_sessions" not in traces(stack, marker)
+
+
+def test_a_restore_repeats_the_erasure_of_a_contacts_address_and_of_nothing_else(separate_centre, tmp_path):
+    centre, stack = separate_centre, separate_centre.stack
+    zoe, returned = Sender(centre, "zoe"), centre.email("ben")
+    stack.admin.post("/contact-erasures", {"address": returned})
+    Outbound(centre).contact_list([{"email": zoe.address}, {"email": returned}])
+    zoe.send_spam("Kept")
+    filtered(centre, 1)
+    back_up(stack, tmp_path)
+    stack.admin.post("/contact-erasures", {"address": zoe.address})
+
+    roll_back(stack, tmp_path)
+
+    assert sql(stack, "SELECT unnest(addresses) FROM contacts") == [returned]
+    assert sql(stack, "SELECT subject FROM mail_filtered") == ["Kept"]

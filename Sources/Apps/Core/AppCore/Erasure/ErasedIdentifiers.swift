@@ -58,8 +58,24 @@ package struct ErasedIdentifiers: Sendable {
 
     /// Erases from a restored database by the identifiers that were erased after its backup.
     func eraseFromRestored(in transaction: Transaction) async throws {
-        let erased = try await ErasureDigests(services: services).erasedSinceBackup(in: transaction)
+        let digests = ErasureDigests(services: services)
+        let erased = try await digests.erasedSinceBackup(from: services.addressKeyedData, in: transaction)
         for (time, identifiers) in erased { try await eraseStored(identifiers.sorted(), at: time, in: transaction) }
+        for case let data as any AddressKeyedData & ConversationAddressData in services.personalData {
+            let own = try await digests.erasedSinceBackup(from: [data], kind: data.kind, in: transaction)
+            for (time, addresses) in own {
+                try await data.erase(identifiers: addresses.sorted(), receivedBy: time, in: transaction)
+                try await DoubtfulErasures(services: services).refresh(addresses.sorted(), in: transaction)
+            }
+        }
+    }
+
+    /// Records that one feature has erased its data under an address, so that a restore repeats that.
+    package func didErase(
+        _ address: String, from data: some AddressKeyedData & ConversationAddressData, in transaction: Transaction
+    ) async throws {
+        try await DoubtfulErasures(services: services).refresh([address], in: transaction)
+        try await ErasureDigests(services: services).add([address], kind: data.kind, at: services.now, in: transaction)
     }
 
     /// Whether an erasure would have deleted data of this time, had it been stored under the identifier then.

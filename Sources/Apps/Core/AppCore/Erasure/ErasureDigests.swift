@@ -37,14 +37,15 @@ struct ErasureDigests {
     }
 
     /// The numbers follow the clock, so that those of two installations can be compared.
-    func add(_ identifiers: [String], at time: Date, in transaction: Transaction) async throws {
+    /// - Parameter kind: the only ``ConversationAddressData`` that was erased, or empty for all data.
+    func add(_ identifiers: [String], kind: String = "", at time: Date, in transaction: Transaction) async throws {
         guard !identifiers.isEmpty else { return }
         let milliseconds = Int(services.now.timeIntervalSince1970 * 1_000)
         try await transaction.lock("erasure digests")
         try await transaction.query(
             """
             INSERT INTO erasure_digests AS old (digest, number, covers_until)
-            SELECT DISTINCT \(sql: Self.digest(key: "\(services.signer.fingerprint)::text")),
+            SELECT DISTINCT \(sql: Self.digest(key: "\(kind + services.signer.fingerprint)::text")),
                 greatest(\(milliseconds)::bigint, (SELECT max(number) + 1 FROM erasure_digests)), \(time)::timestamptz
             FROM unnest(\(services.withStoredSpellings(identifiers))::text[]) AS identifier
             ON CONFLICT (digest) DO UPDATE
@@ -136,20 +137,22 @@ struct ErasureDigests {
     }
 
     /// Returns the identifiers in the restored tables that were erased after the backup, by their `covers_until`.
-    func erasedSinceBackup(in transaction: Transaction) async throws -> [Date: Set<String>] {
+    func erasedSinceBackup(
+        from features: [any AddressKeyedData], kind: String = "", in transaction: Transaction
+    ) async throws -> [Date: Set<String>] {
         let later: SQL = """
             SELECT digest, covers_until FROM erasure_digests WHERE number > (
                 SELECT coalesce(max(content::bigint), 0) FROM restore_batches
                 WHERE table_name = \(Self.lastNumberTable))
             """
         var identifiers: [Date: Set<String>] = [:]
-        for data in services.addressKeyedData {
+        for data in features {
             let rows = try await transaction.query(
                 """
                 SELECT identifier, max(covers_until)
                 FROM (\(sql: try await data.storedIdentifiers(in: transaction))) AS stored,
                     (\(sql: keys)) AS keys, (\(sql: later)) AS later
-                WHERE \(sql: Self.digest(key: "fingerprint")) = digest GROUP BY identifier
+                WHERE \(sql: Self.digest(key: "\(kind)::text || fingerprint")) = digest GROUP BY identifier
                 """)
             for row in rows { identifiers[try row.get("max"), default: []].insert(try row.get("identifier")) }
         }

@@ -138,10 +138,12 @@ struct ContactRoutes: Sendable {
         guard try await !call.services.isHeld(address) else {
             throw Problem.conflict("A customer with this address has a legal hold. Release the hold first.")
         }
-        return ContactCount(
-            contacts: try await call.services.database.transaction {
-                try await ContactData.erase(addresses: [address], receivedBy: .distantFuture, call.services, in: $0)
-            })
+        let services = call.services
+        return try await services.database.transaction {
+            let count = try await ContactData.erase(addresses: [address], receivedBy: .distantFuture, services, in: $0)
+            try await ErasedIdentifiers(services).didErase(address, from: ContactData(services: services), in: $0)
+            return ContactCount(contacts: count)
+        }
     }
 
     private func contact(_ call: Call, _ user: Principal) async throws -> ContactStore.Selection {
