@@ -244,7 +244,7 @@ def test_at_floor_2_claims_outside_the_widget_are_unverified_and_stay_so():
         refused(supervisor.request("GET", f"/customers/{zoe}"), 404)
 
 
-def test_at_floor_2_a_repeated_secret_is_concealed_after_a_restore_and_a_later_message_is_readable(tmp_path):
+def test_at_floor_2_a_repeated_secret_is_concealed_after_a_restore_also_behind_another_message(tmp_path):
     def texts():
         return [text for _, text in centre.transcript(conversation)]
 
@@ -263,14 +263,14 @@ def test_at_floor_2_a_repeated_secret_is_concealed_after_a_restore_and_a_later_m
         with stack.clock():
             roll_back(stack, tmp_path)
 
-        smsc.write(zoe, "73914")
+        smsc.write(zoe, "Anyone there?")
         expected = ["Hello", "Code?", CONCEALED, CONCEALED, PLEASE_REPEAT]
         until_equal(texts, expected)
-        # The released installation has no test clock, and the concealing lasts 5 s.
+        # The released installation has no test clock, and messages within 5 s count as one.
         time.sleep(5.1)
-        smsc.write(zoe, "10115")
+        smsc.write(zoe, "73914")
 
-        until_equal(texts, [*expected, "10115"])
+        until_equal(texts, [*expected, CONCEALED, PLEASE_REPEAT])
 
 
 RETENTION_TEST_DAYS = 8 * 365

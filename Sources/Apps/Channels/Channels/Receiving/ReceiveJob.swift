@@ -147,10 +147,12 @@ struct ReceiveJob: ChannelJob {
         for entry: Inbox.Entry, in thread: ChannelThread, _ secrets: LostSecrets, _ context: ChannelContext
     ) async throws -> FlowChannel {
         let account = context.account
+        let lost = LostMessages(context: context)
         let arrival = LostSecrets.Arrival(
-            at: entry.time, mayBeRepeated: true, writtenAt: LostMessages(context: context).statedTime(of: entry.message)
-        )
-        let isSuspect = try await secrets.mayInclude(arrival, after: thread.conversation) {
+            at: entry.time, mayBeRepeated: true, writtenAt: lost.statedTime(of: entry.message),
+            isAmongRepeats: LostMessages.isAmongRepeats(entry, after: secrets.rollbacks))
+        let affected = try await lost.conversations(of: thread, after: secrets.rollbacks)
+        let isSuspect = try await secrets.mayInclude(arrival, after: thread.conversation, affected: affected) {
             try await flows.usableProgram(account.routing.route(for: entry.message).flow, for: account.division)
         }
         return flows.forMessage(

@@ -31,6 +31,7 @@ struct LostMessages {
     /// No customer receives a reply and answers it within this time.
     private static let quickestAnswer: TimeInterval = 2
     private static let maskedPrefix = "masked:"
+    private static let conversationLimit = 20
 
     let context: ChannelContext
     private var services: Services { context.services }
@@ -90,8 +91,7 @@ struct LostMessages {
         let bySecret = try payload(masking: post.text, from: thread.address)
         // The same words are another message if they were written later.
         let stated = statedTime(of: entry.message)
-        let resumedAt = entry.message.connectedAt.map { max($0, rollbacks[0].detectedAt) }
-        let isGuess = resumedAt.map { entry.time < $0 + Self.rebindPeriod } ?? false
+        let isGuess = entry.message.connectedAt != nil && Self.isAmongRepeats(entry, after: rollbacks)
         let earliest = isGuess ? start : min(stated ?? entry.time, entry.time) - 1
         let rows = try await services.database.query(
             """
@@ -125,6 +125,25 @@ struct LostMessages {
             try await thread.deleteIfEmpty(in: transaction)
         }
         return .absorbed
+    }
+
+    /// Whether a message arrived soon after the loss or a later bind, when its provider repeats others.
+    static func isAmongRepeats(_ entry: Inbox.Entry, after rollbacks: [DatabaseRollback]) -> Bool {
+        guard let detection = rollbacks.first?.detectedAt else { return false }
+        return entry.time < max(detection, entry.message.connectedAt ?? detection) + rebindPeriod
+    }
+
+    /// Returns the thread's conversations that still have stand-ins, newest first.
+    func conversations(of thread: ChannelThread, after rollbacks: [DatabaseRollback]) async throws -> [String] {
+        guard let start = rollbacks.map(\.start).min() else { return [] }
+        return try await services.database.query(
+            """
+            SELECT conversation FROM channel_incoming
+            WHERE thread = \(thread.id) AND time >= \(start) AND time <= \(rollbacks[0].detectedAt)
+                AND conversation IS NOT NULL AND starts_with(external_id, 'lost ')
+            GROUP BY conversation ORDER BY max(time) DESC LIMIT \(Self.conversationLimit)
+            """
+        ).map { try $0.get("conversation") }
     }
 
     /// Returns the provider's or the sender's time of a message, on the applications' clock.
