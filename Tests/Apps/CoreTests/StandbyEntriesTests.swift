@@ -12,6 +12,18 @@ import Testing
         return entries
     }
 
+    @Test func `a missed change hides an entry unless it is clearly older than the load`() throws {
+        var entries = try loaded()
+        entries.invalidate("ann", changedAt: start - 1)
+        #expect(!entries.isInvalid("ann"))
+        entries.request(nil)
+        let renewal = try #require(entries.nextLoad(now: start + 100))
+        entries.finish(renewal, with: ["ann": "admin", "bob": "agent"])
+        entries.invalidate("ann", changedAt: start + 39)
+        entries.invalidate("bob", changedAt: start + 90)
+        #expect(!entries.isInvalid("ann") && entries.isInvalid("bob"))
+    }
+
     @Test func `a change hides only its own entry, which is then loaded alone`() throws {
         var entries = try loaded()
         entries.invalidate("ann")

@@ -11,7 +11,7 @@ import Testing
         "/conversations", "/workitems", "/callbacks", "/customers", "/journey-events", "/offers", "/segments",
         "/agents/{id}/presence", "/agents/{id}/heartbeat", "/agents/{id}/direct-call", "/service-lines/{id}/evaluate",
         "/erasure-participants/{id}/confirm", "/events/tickets", "/decision-tables/{id}/evaluate",
-        "/decision-tables/{id}/analyse", "/legal-holds/confirm-protections",
+        "/decision-tables/{id}/analyse", "/legal-holds/confirm-protections", "/cluster/rights-changes",
     ]
 
     private static let documents: [(path: String, kind: String, body: JSONValue)] = [

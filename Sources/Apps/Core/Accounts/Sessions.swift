@@ -176,6 +176,7 @@ final class Sessions: SessionAuthenticator {
         let id = cookie.principal.id
         guard !live.wasMissing(cookie) else { throw Self.hasEnded }
         guard !predatesChange(cookie) else { throw Self.unchecked }
+        try services.rightsRelay.requireContact()
         let isWorking = try await workingAgents.value(for: id, now: services.now) {
             let agent = try await services.cluster.client(for: .accounts).ifPresent { try await $0.agent(id) }
             return agent.map { $0.presenceValue != .offline } ?? false

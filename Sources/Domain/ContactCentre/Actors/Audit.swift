@@ -10,7 +10,7 @@ public distributed actor Audit: EntityActor {
 
     public init(actorSystem: TandemSystem) { self.actorSystem = actorSystem }
 
-    /// Appends an access to a customer's data.
+    /// Appends an access to a customer's data, or a change of access rights.
     public distributed func recordAccess(_ entry: AuditEntry) async throws {
         _ = try await send(.note(entry))
     }
@@ -27,4 +27,7 @@ extension TandemSystem {
 
     /// The trail of supervisors' interventions.
     public var supervision: Audit { activate(AuditState.supervision) }
+
+    /// The trail of the applications' changes of rights.
+    public var rightsChanges: Audit { activate(AuditState.rightsChanges) }
 }

@@ -21,6 +21,8 @@ public struct AuditState: Entity, Equatable {
     public static func id(of customer: CustomerID) -> EntityID { EntityID(.audit, customer.key) }
     /// The trail of all supervisors' interventions. No customer has this name.
     public static var supervision: EntityID { EntityID(.audit, "supervision") }
+    /// The trail of the applications' changes of rights, which are encrypted in ``AuditEntry/what``.
+    public static var rightsChanges: EntityID { EntityID(.audit, "rights") }
 
     public func nextDue(soft: Soft) -> Instant? { nil }
     public var isGone: Bool { true }

@@ -6,9 +6,23 @@ import TandemSDK
 
 /// A transient notification between the parts of the applications, on all instances. It carries ids, never content.
 package struct Signal: Codable, Hashable, Sendable {
+    /// Identifies a signal that also travels through the ``RightsRelay``.
+    package struct Stamp: Codable, Hashable, Sendable {
+        let id: String
+        let time: Date
+        /// Whether it arrived only through the relay, and so can be old.
+        var wasMissed = false
+
+        package init(id: String, time: Date) {
+            self.id = id
+            self.time = time
+        }
+    }
+
     package let topic: String
     package let name: String
     package let details: [String: String]
+    package var stamp: Stamp?
 
     package init(_ name: String, on topic: String, _ details: [String: String] = [:]) {
         self.topic = topic
@@ -71,8 +85,13 @@ package final class Hub: Sendable {
     private let outbox = Mutex<[Signal]>([])
     private let wakeUps = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
     private let isFollowing = Atomic(false)
+    private let stampedTopics = Mutex<Set<String>>([])
+    private let clock: AppClock
 
-    init(listener: NotificationListener) { self.listener = listener }
+    init(listener: NotificationListener, clock: AppClock) {
+        self.listener = listener
+        self.clock = clock
+    }
 
     /// The topic of a conversation's events and signals.
     package static func topic(conversation id: String) -> String { "conversation/\(id)" }
@@ -89,10 +108,16 @@ package final class Hub: Sendable {
         return subscription
     }
 
+    func stampSignals(on topics: [String]) { stampedTopics.withLock { $0.formUnion(topics) } }
+
     /// Delivers a signal here at once, and to other instances as soon as PostgreSQL passes it on.
     package func publish(_ signal: Signal) {
         if let batch = PendingBatch.current {
             return batch.signals.withLock { if !$0.contains(signal) { $0.append(signal) } }
+        }
+        var signal = signal
+        if stampedTopics.withLock({ $0.contains(signal.topic) }) {
+            signal.stamp = Signal.Stamp(id: Signer.randomID(), time: clock.now)
         }
         deliver(.signal(signal), to: signal.topic)
         outbox.withLock { if $0.count < Self.outboxLimit { $0.append(signal) } }

@@ -136,6 +136,7 @@ package struct AppInstance: Service {
         registry.essentialTasks += [
             services.hub.exchangeSignals,
             services.followDatabase,
+            { await services.rightsRelay.run { services.hasDatabase } },
             {
                 await services.hub.followConversations(services.cluster.client(forChannel: "events"), services.failures)
             },

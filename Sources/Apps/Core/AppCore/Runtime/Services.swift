@@ -22,6 +22,7 @@ package final class Services: Sendable {
     package let secrets: SecretBox
     package let outbound: OutboundClient
     package let hub: Hub
+    package let rightsRelay: RightsRelay
     package let jobs: JobQueue
     package let failures: FailureLog
     /// The permissions of all features.
@@ -63,7 +64,8 @@ package final class Services: Sendable {
         signer = try Signer(keyFile: settings.keys.secret)
         secrets = SecretBox(signer: signer)
         outbound = OutboundClient(policy: AddressPolicy(allowing: settings.outbound.allowedNetworks))
-        hub = Hub(listener: NotificationListener(database))
+        hub = Hub(listener: NotificationListener(database), clock: clock)
+        rightsRelay = RightsRelay(hub: hub, clock: clock, cluster: cluster, secrets: secrets, failures: failures)
         jobs = JobQueue(database: database, clock: clock)
     }
 

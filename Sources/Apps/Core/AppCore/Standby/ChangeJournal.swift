@@ -23,10 +23,13 @@ package final class ChangeJournal: Sendable {
         state = Mutex((Self.times(of: stored), stored.count))
     }
 
-    /// - Parameter key: nil for a change that may concern any key.
-    package func record(_ key: String?) {
+    /// - Parameters:
+    ///   - key: nil for a change that may concern any key.
+    ///   - time: nil for now.
+    package func record(_ key: String?, at time: Date? = nil) {
         state.withLock { state in
-            let change = Change(key: key, time: clock.now)
+            let change = Change(key: key, time: time ?? clock.now)
+            if let known = state.times[key], known >= change.time { return }
             state.times[key] = change.time
             state.lines += 1
             guard state.lines >= 2 * Self.keyLimit else { return file.append(change) }

@@ -5,7 +5,8 @@ import Synchronization
 /// A copy of some rows in memory, by key, for checks of access that must continue while PostgreSQL is unavailable.
 ///
 /// A signal invalidates its entry on the publisher's task, and so before the change is acknowledged. An outage that
-/// prevents the reload leaves that entry unknown, never outdated. All callers share one load at a time.
+/// prevents the reload leaves that entry unknown, never outdated. All callers share one load at a time. Signals that
+/// PostgreSQL cannot deliver arrive through the ``RightsRelay``.
 package final class StandbyCopy<Value: Sendable>: Sendable {
     package typealias Reading = StandbyEntries<Value>.Reading
 
@@ -41,10 +42,13 @@ package final class StandbyCopy<Value: Sendable>: Sendable {
             services.hub.subscribe(to: topic) { [weak self] in self?.receive($0, detail: detail) }
         }
         subscriptions.withLock { $0 = all }
+        services.rightsRelay.add(topics: topics + [Restores.signal.topic]) { [weak self] in self?.horizon }
     }
 
     /// Whether this instance has ever read the rows.
     package var isLoaded: Bool { entries.withLock { $0.lastSatisfied > 0 } }
+
+    private var horizon: Date? { entries.withLock { $0.horizon } }
 
     /// Returns a current entry, or in an outage the last one that no signal has invalidated.
     /// - Parameter isSufficient: returns false to load even a current entry again, because it may lack something new.
@@ -65,9 +69,10 @@ package final class StandbyCopy<Value: Sendable>: Sendable {
     }
 
     /// Returns an entry for use in an outage, or nil if this instance has never read the rows.
-    /// - Throws: `DatabaseError.unavailable` if the entry has changed since it was read.
+    /// - Throws: `DatabaseError.unavailable` if the entry may have changed since it was read.
     package func lastKnown(_ key: String) throws -> Reading? {
-        try entries.withLock { entries in
+        try services.rightsRelay.requireContact()
+        return try entries.withLock { entries in
             guard !entries.isInvalid(key) else { throw Self.unknown }
             var reading = entries.reading(key, now: services.now)
             reading?.isCurrent = false
@@ -105,8 +110,13 @@ package final class StandbyCopy<Value: Sendable>: Sendable {
             PendingReloads.current?.add(signal)
             let key = signal.details[detail]
             guard key != nil || signal.details.isEmpty else { return }
-            entries.withLock { $0.invalidate(key) }
-            changes.record(key)
+            if let stamp = signal.stamp, stamp.wasMissed {
+                entries.withLock { $0.invalidate(key, changedAt: stamp.time) }
+                changes.record(key, at: stamp.time)
+            } else {
+                entries.withLock { $0.invalidate(key) }
+                changes.record(key)
+            }
             PendingReloads.current?.add(for: self) { try await self.catchUp() }
             didInvalidate(key)
         } else {

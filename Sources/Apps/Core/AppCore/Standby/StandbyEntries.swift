@@ -29,6 +29,11 @@ package struct StandbyEntries<Value: Sendable>: Sendable {
     private var lastDoubt = 0
     private(set) var lastRequest = 1
     private(set) var lastSatisfied = 0
+    /// The entries include all changes before this time; nil before the first load.
+    ///
+    /// It trails the loads, because other clocks date the changes. It starts at the first load, because this instance
+    /// received no earlier signal, and would take them all for missed.
+    package private(set) var horizon: Date?
 
     package init() {}
 
@@ -42,6 +47,11 @@ package struct StandbyEntries<Value: Sendable>: Sendable {
     package mutating func invalidate(_ key: String?) {
         request(key)
         changed[key] = lastRequest
+    }
+
+    /// Invalidates an entry that may have been loaded before a change whose signal was missed.
+    package mutating func invalidate(_ key: String?, changedAt time: Date) {
+        if let horizon, horizon <= time { invalidate(key) }
     }
 
     /// Records that signals may have been missed. Until the next load, the entries are good only for an outage.
@@ -74,6 +84,7 @@ package struct StandbyEntries<Value: Sendable>: Sendable {
         } else {
             values = found
             readAt = [nil: load.startedAt]
+            horizon = max(horizon ?? load.startedAt, load.startedAt - RelayState.overlap)
         }
         requested = requested.filter { $0.value > load.number }
         changed = changed.filter { $0.value > load.number }
