@@ -1,5 +1,6 @@
 internal import NodeLog
 internal import Primitives
+internal import Synchronization
 
 extension ClusterNode {
     private struct HeldDataTooLarge: Error, CustomStringConvertible {
@@ -14,18 +15,44 @@ extension ClusterNode {
         let description = "expired journeys are kept until the version floor is raised to 3"
     }
 
+    /// Waiting for each shard would wake two threads each time, and querying all at once could block their loops.
+    private static let shardsPerQuery = 16
+
     /// Deletes expired data in the shards that this node leads. Calls must not overlap.
     /// - Parameter permit: reads the holds; it is called only if something has expired.
     public func expireData(after periods: RetentionPeriods, permit: () async throws -> RetentionPermit) async throws {
-        var due: [(Shard, term: UInt64)] = []
-        for shard in shardsInOrder {
-            let term: UInt64? = await shard.query { $0.wantsPermit(for: periods, at: $1) ? $0.term : nil }
-            if let term { due.append((shard, term)) }
-        }
+        let due: [(Shard, term: UInt64)] = await queryShards { $0.wantsPermit(for: periods, at: $1) ? $0.term : nil }
         if !due.isEmpty { try await expireData(in: due, permit: permit) }
         guard format == .v24 else { return }
-        for shard in shardsInOrder where await shard.query({ $0.isExpiryBlocked(at: $1) }) == true {
-            throw FloorTooLow()
+        if await !queryShards({ $0.isExpiryBlocked(at: $1) ? true : nil }).isEmpty { throw FloorTooLow() }
+    }
+
+    /// Returns the results that are not nil, in the order of the shards.
+    private func queryShards<Value: Sendable>(
+        _ body: @escaping @Sendable (ShardCore, Instant) -> Value?
+    ) async -> [(Shard, Value)] {
+        let shards = shardsInOrder
+        var results: [(Shard, Value)] = []
+        for start in stride(from: 0, to: shards.count, by: Self.shardsPerQuery) {
+            results += await Self.query(shards[start...].prefix(Self.shardsPerQuery), body)
+        }
+        return results
+    }
+
+    private static func query<Value: Sendable>(
+        _ shards: ArraySlice<Shard>, _ body: @escaping @Sendable (ShardCore, Instant) -> Value?
+    ) async -> [(Shard, Value)] {
+        await withCheckedContinuation { continuation in
+            let collected = Mutex((results: [(Shard, Value)](), missing: shards.count))
+            let add: @Sendable (Shard, Value?) -> Void = { shard, value in
+                let all = collected.withLock { state -> [(Shard, Value)]? in
+                    if let value { state.results.append((shard, value)) }
+                    state.missing -= 1
+                    return state.missing == 0 ? state.results : nil
+                }
+                if let all { continuation.resume(returning: all.sorted { $0.0.id < $1.0.id }) }
+            }
+            for shard in shards { shard.enter { add($0, $0.result(of: body)) } }
         }
     }
 
@@ -97,15 +124,17 @@ extension ClusterNode {
 
 extension Shard {
     /// Passes one input to the core and returns its result, or nil before the shard is open.
+    fileprivate func result<Value>(of body: (ShardCore, Instant) -> Value?) -> Value? {
+        var value: Value?
+        input { value = body($0, $1) }
+        return value
+    }
+
     fileprivate nonisolated func query<Value: Sendable>(
         _ body: @escaping @Sendable (ShardCore, Instant) -> Value?
     ) async -> Value? {
         await withCheckedContinuation { continuation in
-            enter { shard in
-                var value: Value?
-                shard.input { value = body($0, $1) }
-                continuation.resume(returning: value)
-            }
+            enter { continuation.resume(returning: $0.result(of: body)) }
         }
     }
 }
