@@ -82,7 +82,7 @@ extension ConversationRoutes {
     private static func readMessages(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let began = services.now
         let cursor = try request.archiveCursor()
-        let view = try await ConversationAccess(request, services).conversation.view
+        let view = try await ConversationAccess.view(request, services)
         if let customer = view.work.identification.customer {
             try await services.accesses.note(.messages, of: [customer], by: request, services)
         }

@@ -54,12 +54,17 @@ enum ConversationRoutes {
 
     /// The conversation with its live ticket, as far as the principal may see it.
     static func body(_ text: String, _ request: APIRequest, _ services: APIServices) async throws -> ConversationBody {
-        guard let id = ConversationName.id(text), let view = try await view(id, services) else { throw missing(text) }
+        try await body(text, seen: view(named: text, services), request, services)
+    }
+
+    static func body(
+        _ text: String, seen view: ConversationView, _ request: APIRequest, _ services: APIServices
+    ) async throws -> ConversationBody {
         let body = try await body(of: view, services)
         if mayRead(body, request.principal) { return body }
         // The queue's message to the conversation may be in flight; the assigned agent knows of the work earlier.
         guard let agent = request.principal.agent, let held = try await services.live(agent),
-            held.slots.contains(where: { $0.ticket.conversation == id })
+            held.slots.contains(where: { $0.ticket.conversation == view.id })
         else { throw missing(text) }
         return body
     }
@@ -67,6 +72,11 @@ enum ConversationRoutes {
     static func mayRead(_ body: ConversationBody, _ principal: Principal) -> Bool {
         if let agent = principal.agent, body.agents.contains(agent) { return true }
         return !principal.isOnlyAgent && principal.sees(division: body.view.work.division)
+    }
+
+    static func view(named text: String, _ services: APIServices) async throws -> ConversationView {
+        guard let id = ConversationName.id(text), let view = try await view(id, services) else { throw missing(text) }
+        return view
     }
 
     static func view(_ id: ConversationID, _ services: APIServices) async throws -> ConversationView? {

@@ -44,7 +44,7 @@ enum DirectoryRoutes {
     }
 
     private static func transferTargets(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        let view = try await ConversationAccess(request, services).conversation.view
+        let view = try await ConversationAccess.view(request, services)
         let (principal, limit, work) = (request.principal, Paging(request).limit, view.work)
         let words = (request.query["q"] ?? "").lowercased().split(whereSeparator: \.isWhitespace)
         func matches(_ id: String, _ name: String, _ division: String) -> Bool {

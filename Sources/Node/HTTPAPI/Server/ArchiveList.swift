@@ -57,6 +57,13 @@ struct ArchiveList {
         }
     }
 
+    /// Takes the next entries of the entity at this index.
+    mutating func take(_ page: [ArchivedEntry], of index: Int) {
+        sources[index].entries = page.reversed()
+        sources[index].isOver = page.isLastPage(askedFor: count)
+        if let oldest = page.last { sources[index].before = oldest.place }
+    }
+
     mutating func next() async throws -> Item? {
         for index in sources.indices where sources[index].entries.isEmpty && !sources[index].isOver {
             let source = sources[index]
@@ -68,9 +75,7 @@ struct ArchiveList {
                 } else {
                     try await node.archived(count, of: source.entity, before: source.before)
                 }
-            sources[index].entries = page.reversed()
-            sources[index].isOver = page.isLastPage(askedFor: count)
-            sources[index].before = page.last?.place ?? source.before
+            take(page, of: index)
         }
         let newest = sources.indices.compactMap { index in
             sources[index].entries.last.map { (index, Cursor(place: $0.place, key: sources[index].entity.key)) }

@@ -13,7 +13,11 @@ struct ConversationAccess {
     /// - Throws: a 404 problem if the caller may not see it, a 403 problem if the caller only declined or missed an
     ///   offer.
     init(_ request: APIRequest, _ services: APIServices) async throws {
-        conversation = try await ConversationRoutes.body(request.parameter("id"), request, services)
+        try await self.init(ConversationRoutes.view(named: request.parameter("id"), services), request, services)
+    }
+
+    private init(_ view: ConversationView, _ request: APIRequest, _ services: APIServices) async throws {
+        conversation = try await ConversationRoutes.body(request.parameter("id"), seen: view, request, services)
         let principal = request.principal
         if !principal.isOnlyAgent, principal.sees(division: conversation.view.work.division) {
             agent = nil
@@ -26,6 +30,15 @@ struct ConversationAccess {
             throw Problem.forbidden(
                 "Only an agent who has or had the conversation, or is being offered it, may do this")
         }
+    }
+
+    /// Checks the same access, but reads the queue's ticket only if the access depends on it.
+    static func view(_ request: APIRequest, _ services: APIServices) async throws -> ConversationView {
+        let view = try await ConversationRoutes.view(named: request.parameter("id"), services)
+        let principal = request.principal
+        if !principal.isOnlyAgent, principal.sees(division: view.work.division) { return view }
+        if let owner = view.owner, owner == principal.agent { return view }
+        return try await ConversationAccess(view, request, services).conversation.view
     }
 
     /// The agent's own record of its part in the conversation: ringing, connected or in wrap-up.

@@ -1,4 +1,5 @@
 import Cluster
+import NodeLog
 import Primitives
 import Routing
 
@@ -27,6 +28,12 @@ struct TranscriptReader {
         guard let transcript = view.transcript, transcript.count > seen else { return ([], nil) }
         let wanted = min(Int(clamping: transcript.count - seen), budget.messages)
         var list = ArchiveList([view.id.entity], after: start, count: wanted, upTo: transcript.last, node)
+        if start == .start, wanted > 0 {
+            // A replica holds only committed messages. If it has all wanted ones, no leader or file need be read.
+            let local = await node.archivedInMemory(wanted, of: view.id.entity)
+            let numbers = local.map { transcript.message(in: $0.content, by: node.world.sealer)?.number }
+            if numbers == (0..<UInt64(wanted)).map({ transcript.count - $0 }) { list.take(local, of: 0) }
+        }
         var (messages, cursor) = ([PostedMessage](), start)
         while budget.messages > 0, budget.bytes > 0 {
             // Retention has removed the older ones.

@@ -145,6 +145,15 @@ extension ClusterNode {
         throw CallError.notExecuted(.notConnected)
     }
 
+    /// Returns the newest of the entries that this node's replica has in memory. Any entry can be missing.
+    public func archivedInMemory(_ limit: Int, of entity: EntityID) async -> [ArchivedEntry] {
+        guard let shard = shard(settings.map.shard(of: entity)) else { return [] }
+        let page = ArchivePage(entity, before: .end, count: limit)
+        return await withCheckedContinuation { continuation in
+            shard.enter { continuation.resume(returning: page.cut($0.archived(page)?.entries ?? [])) }
+        }
+    }
+
     func readAsLeader(_ page: ArchivePage, _ complete: @escaping @Sendable ([UInt8]) -> Void) {
         confirm(settings.map.shard(of: page.entity)) { [self] progress in
             if progress == nil { complete(Self.answer(nil)) } else { read(page, complete) }
