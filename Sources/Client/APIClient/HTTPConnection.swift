@@ -28,10 +28,13 @@ final class HTTPConnection: Sendable {
             answer.fail(error)
             channel.close(promise: nil)
         }
-        let timer = channel.eventLoop.scheduleTask(deadline: deadline) { end(APIClientError.timedOut) }
-        defer { timer.cancel() }
-        channel.writeAndFlush(HTTPExchange(head: head, body: body, answer: answer))
-            .whenFailure { _ in answer.fail(HTTPExchange.NotSent()) }
+        // From another thread, each of these calls would wake the loop.
+        channel.eventLoop.execute {
+            let timer = channel.eventLoop.scheduleTask(deadline: deadline) { end(APIClientError.timedOut) }
+            answer.futureResult.whenComplete { _ in timer.cancel() }
+            channel.writeAndFlush(HTTPExchange(head: head, body: body, answer: answer))
+                .whenFailure { _ in answer.fail(HTTPExchange.NotSent()) }
+        }
         return try await withTaskCancellationHandler {
             try await answer.futureResult.get()
         } onCancel: {
