@@ -44,7 +44,7 @@ final class Connection: @unchecked Sendable {
         self.primary = primary
         self.role = role
         timer = DispatchSource.makeTimerSource(queue: queue)
-        timer.schedule(deadline: .now() + 1, repeating: 1)
+        timer.schedule(deadline: .distantFuture)
         timer.setEventHandler { [weak self] in self?.maintain() }
         timer.activate()
     }
@@ -54,7 +54,12 @@ final class Connection: @unchecked Sendable {
     /// As of the last use or maintenance.
     var isOpen: Bool { wasOpen.load(ordering: .relaxed) }
 
-    private func publishState() { wasOpen.store(session?.isOpen ?? false, ordering: .relaxed) }
+    /// Only an open session needs the timer.
+    private func publishState() {
+        let isOpen = session?.isOpen ?? false
+        guard wasOpen.exchange(isOpen, ordering: .relaxed) != isOpen else { return }
+        timer.schedule(deadline: isOpen ? .now() + 1 : .distantFuture, repeating: 1)
+    }
 
     /// Runs blocking calls on the queue. Cancelling the task does not interrupt them.
     /// - Parameter opening: connects first, unless the session is idle and current. Never set it in a transaction.

@@ -20,7 +20,7 @@ package struct DatabaseMonitor: Sendable {
         while !Task.isCancelled {
             if await probe() {
                 pause.reset()
-                try? await Task.sleep(for: Self.interval)
+                _ = await SharedTicks.sleep(upTo: Self.interval)
             } else {
                 await pause.sleep()
             }

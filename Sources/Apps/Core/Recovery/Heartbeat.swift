@@ -49,7 +49,7 @@ struct Heartbeat: Sendable {
             } catch {
                 if !Task.isCancelled { services.failures.report("the database's heartbeat failed", error) }
             }
-        } while (try? await Task.sleep(for: Self.interval)) != nil
+        } while await SharedTicks.sleep(upTo: Self.interval)
     }
 
     private func beat(after last: Beat?) async throws -> Beat {

@@ -7,14 +7,10 @@ struct WebhookConsumer: FeedConsumer {
     let name = "webhooks"
     let eventTypes = EventSelection.all
     let batchInterval = Duration.milliseconds(250)
-    /// Otherwise a restart could give the first webhook events from before its creation.
-    let positionDelay = 0.0
+    /// With `isAffected`, a restart could give the first webhook events from before its creation.
+    let idleCondition: SQL? = "NOT EXISTS (SELECT FROM webhooks)"
     let services: Services
     let store: ConfigurationStore<Webhook>
-
-    func isAffected(by events: [TandemEvent], in database: Database) async throws -> Bool {
-        try await store.count(in: database) > 0
-    }
 
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
         for (id, webhook) in try await webhooks(in: transaction) {

@@ -167,6 +167,7 @@ struct TabConnection {
 
     /// Asks the cluster about new and stale watches. One that is not granted is tried again at the next pong.
     private mutating func checkAccess(announcing: Bool) async {
+        socket.ignorePongs(wanted.isEmpty)
         let now = services.now
         let before = Set(watches.keys)
         let due = wanted.filter { watches[$0].map { $0.checkedAt + Self.recheck <= now } ?? true }

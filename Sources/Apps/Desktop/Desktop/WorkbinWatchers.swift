@@ -1,3 +1,4 @@
+import Database
 import AppCore
 import JSONDocuments
 import Synchronization
@@ -61,7 +62,7 @@ final class WorkbinWatchers: Sendable {
         defer { withExtendedLifetime(changes) {} }
         var reading: WorkbinReading?
         var pause = Self.interval
-        while (try? await Task.sleep(for: pause)) != nil {
+        while await SharedTicks.sleep(upTo: pause) {
             let start = ContinuousClock.now
             do { reading = try await serve(after: reading) } catch {
                 reading = nil

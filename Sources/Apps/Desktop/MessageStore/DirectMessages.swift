@@ -42,7 +42,7 @@ package final class DirectMessages: Sendable {
 
     /// Writes the missing rows until the task is cancelled.
     @Sendable package func rebuildRows() async {
-        while (try? await Task.sleep(for: Self.rebuildInterval)) != nil {
+        while await SharedTicks.sleep(upTo: Self.rebuildInterval) {
             for row in missing.all {
                 guard services.hasDatabase, !Task.isCancelled else { break }
                 do {

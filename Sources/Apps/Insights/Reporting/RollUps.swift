@@ -17,7 +17,7 @@ struct RollUps: Sendable {
     }
 
     @Sendable func run() async {
-        while (try? await Task.sleep(for: Self.pause)) != nil {
+        while await SharedTicks.sleep(upTo: Self.pause) {
             do {
                 let due = try await services.database.query(
                     "SELECT DISTINCT source FROM report_stale_quarters WHERE due <= \(services.now)")

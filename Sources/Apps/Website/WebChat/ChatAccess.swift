@@ -65,11 +65,17 @@ struct ChatAccess: Sendable {
     }
 
     /// Repeats the checks of ``load(_:_:)`` for an open socket, whose origin was among those `allowed`.
+    /// - Parameter session: a recent reading, which saves a query.
     /// - Throws: also during an outage, and if the deployment now lists other origins.
-    func reload(_ token: VisitorToken, origin: String?, allowed: [String]?) async throws -> ChatVisitor {
+    func reload(
+        _ token: VisitorToken, origin: String?, allowed: [String]?, session: VisitorSession?
+    ) async throws -> ChatVisitor {
         let now = services.now
         try visitors.use(token)
-        let stored = try await services.failingFast { try await visitors.load(token) }
+        let stored = try await services.failingFast {
+            guard let session, now < session.expiresAt else { return try await visitors.load(token) }
+            return try await visitors.visitor(of: session)
+        }
         guard stored.deployment.allowedOrigins == allowed else { throw Problem.conflict("The origins have changed.") }
         return ChatVisitor(stored, origin: origin ?? token.origin, now: now)
     }

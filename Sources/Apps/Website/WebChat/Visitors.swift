@@ -74,6 +74,11 @@ package struct Visitors: Sendable {
             found = try await sessions.find(token.session)
         }
         guard let session = found else { throw Self.sessionExpired }
+        return try await visitor(of: session)
+    }
+
+    /// Adds the session's present deployment.
+    func visitor(of session: VisitorSession) async throws -> Visitor {
         guard let deployment = try await deployments.document(session.deployment) else {
             throw Problem.notFound("web deployment '\(session.deployment)'")
         }

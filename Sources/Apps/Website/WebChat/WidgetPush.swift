@@ -13,17 +13,34 @@ struct WidgetPush: Sendable {
     let status: StatePush
     let messages: SerialWorker<MessageID>
     let marks: SerialWorker<String>
+    /// Messages and marks reuse the session until the status changes, as it does at an erasure or a new conversation.
+    private let sessions = ExpiringCache<Bool, VisitorSession?>(lifetime: 10, capacity: 1)
 
-    /// - Parameter visitor: checks the visitor's access again.
-    init(_ socket: WebSocket, _ thread: VisitorThread, visitor: @escaping @Sendable () async throws -> ChatVisitor) {
+    /// - Parameter check: checks the visitor's access again, and reads the session unless it is given.
+    init(
+        _ socket: WebSocket, _ thread: VisitorThread, _ clock: AppClock,
+        check: @escaping @Sendable (VisitorSession?) async throws -> ChatVisitor
+    ) {
+        let visitor: @Sendable () async throws -> ChatVisitor = { [sessions] in
+            var loaded: ChatVisitor?
+            let session = try await sessions.value(for: true, now: clock.now) {
+                loaded = try await check(nil)
+                return loaded?.stored?.session
+            }
+            if let loaded { return loaded }
+            return try await check(session)
+        }
         status = StatePush("status", send: socket.send(_:)) {
-            let status = try await thread.status(of: visitor())
-            return (try status.json(), status.state == .waiting ? Self.waitingRecheck : nil)
+            let status = try await thread.status(of: check(nil))
+            return (try status.json(), status.state == .waiting ? StatePush.pause(Self.waitingRecheck) : nil)
         }
         messages = SerialWorker(limit: Self.backlogLimit) { posted in
             let previous = MessageID(conversation: posted.conversation, number: posted.number - 1)
-            let items = try? await JSONValue.list(
-                thread.messages(of: visitor(), after: previous).map { try $0.json() })
+            let current = try? await visitor()
+            var items: JSONValue?
+            if let current, current.conversations.contains(posted.conversation) {
+                items = try? await .list(thread.messages(of: current, after: previous).map { try $0.json() })
+            }
             socket.send(.fields(["type": "messages", "items": items?.ifPushable]))
         }
         marks = SerialWorker(limit: Self.backlogLimit) { message in
@@ -33,5 +50,10 @@ struct WidgetPush: Sendable {
                 socket.send(hint: WidgetSocket.Hint.markFailed)
             }
         }
+    }
+
+    func statusDidChange() {
+        sessions.removeAll()
+        status.didChange()
     }
 }

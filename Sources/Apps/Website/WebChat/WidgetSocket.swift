@@ -86,8 +86,8 @@ struct WidgetSocket: Sendable {
         _ token: VisitorToken, _ call: Call, _ admission: Admission, _ socket: WebSocket
     ) -> WidgetPush {
         let origin = call.request.headers[.origin]
-        return WidgetPush(socket, thread) { [access] in
-            try await access.reload(token, origin: origin, allowed: admission.origins.withLock { $0 })
+        return WidgetPush(socket, thread, services.clock) { [access] session in
+            try await access.reload(token, origin: origin, allowed: admission.origins.withLock { $0 }, session: session)
         }
     }
 
@@ -117,6 +117,6 @@ struct WidgetSocket: Sendable {
 extension WebSocket {
     fileprivate func announceStatus(_ push: WidgetPush?) {
         send(hint: WidgetSocket.Hint.status)
-        push?.status.didChange()
+        push?.statusDidChange()
     }
 }

@@ -31,7 +31,7 @@ final class Backups: Sendable {
 
     /// Releases the snapshots of backups that were abandoned, or ended on another instance.
     @Sendable func releaseSnapshots() async {
-        while (try? await Task.sleep(for: .seconds(2))) != nil {
+        while await SharedTicks.sleep(upTo: .seconds(2)) {
             let held = snapshots.withLock { Array($0.keys) }
             guard !held.isEmpty, let open = try? await openBackups() else { continue }
             snapshots.withLock { for id in held where !open.contains(id) { $0[id] = nil } }

@@ -7,8 +7,9 @@ import Synchronization
 /// `refresh` before its read began. A frame without a value makes the page read over HTTP, which also reports the
 /// error, and ends the pushes until the next `refresh`.
 package final class StatePush: Sendable {
-    /// A document, and the pause after which to look for changes that have no event.
-    package typealias Reading = (value: JSONValue, recheck: Duration?)
+    /// A document, and a function that returns when it is time to look for changes that have no event.
+    package typealias Reading = (value: JSONValue, recheck: Wait?)
+    package typealias Wait = @Sendable () async throws -> Void
 
     /// A page's request for the present state of some subjects.
     package struct Refresh {
@@ -65,6 +66,8 @@ package final class StatePush: Sendable {
 
     deinit { state.withLock { $0.timer?.cancel() } }
 
+    package static func pause(_ duration: Duration) -> Wait { { try await Task.sleep(for: duration) } }
+
     /// Returns whether the request names this document.
     @discardableResult
     package func refresh(_ request: Refresh) -> Bool {
@@ -106,9 +109,9 @@ package final class StatePush: Sendable {
             state.sent = value
             if value == nil, state.number == before.number { state.number = nil }
             state.isReading = state.isDue && state.number != nil
-            if let pause = (before.isDue ? settling : nil) ?? reading?.recheck {
+            if let wait = (before.isDue ? settling : nil).map(Self.pause) ?? reading?.recheck {
                 state.timer = Task { [weak self] in
-                    try await Task.sleep(for: pause)
+                    try await wait()
                     self?.wake(isDue: false)
                 }
             }

@@ -1,5 +1,4 @@
 import Database
-import Foundation
 import TandemSDK
 
 /// A reader of the cluster's event feed whose effect is in the database. It runs on one instance at a time.
@@ -10,8 +9,8 @@ package protocol FeedConsumer: Sendable {
     var eventTypes: EventSelection { get }
     /// The pause after a batch that was not full. Events collect meanwhile and share one transaction.
     var batchInterval: Duration { get }
-    /// The seconds for which the stored position may stay before skipped events. A restart presents them again.
-    var positionDelay: TimeInterval { get }
+    /// While this holds, events have no effect, and the position passes them at once, so no restart presents them again.
+    var idleCondition: SQL? { get }
     /// Whether a failing event is retried until it succeeds. By default ``FeedRetryPolicy`` drops it after a day.
     var needsEveryEvent: Bool { get }
 
@@ -34,7 +33,7 @@ package protocol FeedConsumer: Sendable {
 }
 
 extension FeedConsumer {
-    package var positionDelay: TimeInterval { 30 }
+    package var idleCondition: SQL? { nil }
     package var needsEveryEvent: Bool { false }
     package func prepare() async throws {}
     package func isAffected(by events: [TandemEvent], in database: Database) async throws -> Bool { true }

@@ -38,14 +38,19 @@ final class FeedPositions: Sendable {
     /// Returns false, and does nothing, unless the position in `table` is still `old`: the lock may have passed to
     /// another instance, or the database may have gone back in time.
     static func move(
-        _ consumer: String, from old: String?, to new: String, table: Int, in database: some SQLExecutor
+        _ consumer: String, from old: String?, to new: String, table: Int, if condition: SQL?,
+        in database: some SQLExecutor
     ) async throws -> Bool {
         let first: SQL = "INSERT INTO feed_positions VALUES (\(consumer), \(new)) ON CONFLICT DO NOTHING"
         let later: SQL = """
             UPDATE feed_positions SET position = \(new)
             WHERE consumer = \(consumer) AND position = \(old) AND tableoid::bigint = \(table)
+                AND (\(sql: condition ?? "true"))
             """
-        return try await !database.query("\(sql: old == nil ? first : later) RETURNING consumer").isEmpty
+        // As a query, a move that changes nothing costs no fence. Its caller acknowledges nothing.
+        return try await !database.query(
+            "WITH moved AS (\(sql: old == nil ? first : later) RETURNING consumer) SELECT FROM moved"
+        ).isEmpty
     }
 
     private func load() async throws {

@@ -4,7 +4,9 @@ import Foundation
 /// continue from either.
 struct FeedProgress {
     /// Well below a page, because `unappliedEvents` reads only one from the stored position.
-    private static let eventLimit = 100
+    static let eventLimit = 100
+    /// The stored position may stay before skipped events for this long. A restart presents them again.
+    private static let delay: TimeInterval = 30
 
     let stored: String
     private(set) var cursor: FeedCursor
@@ -23,7 +25,7 @@ struct FeedProgress {
         firstSkip = firstSkip ?? batch.events.map { min($0.time, now) }.min()
     }
 
-    func isDueForStoring(after delay: TimeInterval, now: Date) -> Bool {
-        skipped >= Self.eventLimit || firstSkip.map { $0 + delay <= now } == true
+    func isDueForStoring(now: Date) -> Bool {
+        skipped >= Self.eventLimit || firstSkip.map { $0 + Self.delay <= now } == true
     }
 }

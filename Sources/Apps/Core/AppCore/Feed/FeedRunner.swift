@@ -118,14 +118,16 @@ final class FeedRunner: Sendable {
                 try await resynchronize(replacing: current?.stored)
                 continue
             }
-            try await process(batch, after: current)
+            let events = batch.events.filter(consumer.eventTypes.contains)
+            try await process(events, of: batch, after: current)
             didProgress()
             let lag = batch.events.map(\.time).min().map { max(0, Int(services.now.timeIntervalSince($0))) }
             statistics.withLock {
                 $0.state = .consuming
                 $0.lagSeconds = lag ?? 0
             }
-            try await Task.sleep(for: batch.hasMore ? .zero : consumer.batchInterval)
+            let wasFree = batch.isShared && events.isEmpty && !hasDeferred
+            if !wasFree, !batch.hasMore { try await Task.sleep(for: consumer.batchInterval) }
         }
     }
 
@@ -147,8 +149,8 @@ final class FeedRunner: Sendable {
         return entry
     }
 
-    private func process(_ batch: FeedWindow.Batch, after current: FeedProgress) async throws {
-        let events = batch.events.filter(consumer.eventTypes.contains)
+    private func process(_ events: [TandemEvent], of batch: FeedWindow.Batch, after current: FeedProgress) async throws
+    {
         // Consumers also skip events, call the cluster and delete files, which a former primary must not allow.
         if hasDeferred || !events.isEmpty { try await database.fence() }
         if hasDeferred {
@@ -156,13 +158,17 @@ final class FeedRunner: Sendable {
             doubt()
         }
         if batch.hasUnavailableShards { firstFailure.withLock { $0 = nil } }
-        if await isAffected(by: events) {
+        if let idle = consumer.idleCondition, !events.isEmpty, !hasDeferred,
+            try await move(from: current.stored, to: batch.next, if: idle, in: database)
+        {
+            didStore(batch.next)
+        } else if await isAffected(by: events) {
             guard try await apply(events, from: current.stored, to: batch.next) else { return }
         } else {
             var next = current
             next.skip(batch, now: services.now)
             progress.withLock { $0 = next }
-            if next.isDueForStoring(after: consumer.positionDelay, now: services.now) {
+            if next.isDueForStoring(now: services.now) {
                 try await store(next.cursor, replacing: next.stored)
             }
         }
@@ -180,7 +186,7 @@ final class FeedRunner: Sendable {
         do {
             // The first read returns at once, so that the state shows whether the position is usable.
             let wait = statistics.withLock { $0.state != .consuming ? 0 : $0.deferred > 0 ? 1 : Self.waitSeconds }
-            return try await reader.read(after: cursor, for: consumer.name, waitSeconds: wait)
+            return try await reader.read(after: cursor, for: consumer, waitSeconds: wait)
         } catch let error as TandemError where error.status == 410 {
             services.failures.report("the feed consumer \(consumer.name) missed events and resynchronizes", error)
             return nil
@@ -255,8 +261,11 @@ final class FeedRunner: Sendable {
         if hasMoved { didStore(cursor) } else { doubt() }
     }
 
-    private func move(from old: String?, to new: FeedCursor, in database: some SQLExecutor) async throws -> Bool {
-        try await FeedPositions.move(consumer.name, from: old, to: new.text, table: table.withLock { $0 }, in: database)
+    private func move(
+        from old: String?, to new: FeedCursor, if condition: SQL? = nil, in database: some SQLExecutor
+    ) async throws -> Bool {
+        try await FeedPositions.move(
+            consumer.name, from: old, to: new.text, table: table.withLock { $0 }, if: condition, in: database)
     }
 
     private func didStore(_ cursor: FeedCursor) {

@@ -8,6 +8,8 @@ package struct FeedWindow: Sendable {
         var hasUnavailableShards = false
         /// Whether further events are probably ready.
         var hasMore = false
+        /// False if a consumer has read it from the cluster.
+        var isShared = true
     }
 
     private let capacity: Int

@@ -1,3 +1,5 @@
+import Database
+
 /// Checks the credentials of a long-lived connection when they change, so that the connection does not outlive them.
 package struct CredentialWatch: Sendable {
     /// Finds what no signal announces, such as an expiry, and keeps a session in use. Such a check needs no statement.
@@ -36,7 +38,7 @@ package struct CredentialWatch: Sendable {
             defer { withExtendedLifetime(subscriptions) {} }
             // The first check finds a change between the caller's own check and the subscription.
             async let _: Void = {
-                repeat { check.yield() } while (try? await Task.sleep(for: Self.interval)) != nil
+                repeat { check.yield() } while await SharedTicks.sleep(upTo: Self.interval)
             }()
             var cookie = cookie
             do {

@@ -56,7 +56,7 @@ package final class JobWorker: Sendable {
                 } catch {
                     services.failures.report("jobs cannot be claimed", error)
                 }
-            } while (try? await Task.sleep(for: pollInterval)) != nil
+            } while await SharedTicks.sleep(upTo: pollInterval)
         }
     }
 

@@ -2,7 +2,8 @@ import Database
 import Foundation
 
 extension Services {
-    /// How often waiting work looks at ``hasDatabase``.
+    /// Receives an update at each check that finds no database.
+    private static let outageTopic = "outage"
     private static let outageCheckInterval = Duration.milliseconds(200)
 
     /// Whether PostgreSQL accepts writes and has this release's tables.
@@ -23,8 +24,11 @@ extension Services {
                 hadDatabase.toggle()
                 hub.deliver(.signal(Signal("changed", on: Hub.databaseTopic)), to: Hub.databaseTopic)
             }
-            if !hadDatabase { outageSeenAt.withLock { $0 = now } }
-        } while (try? await Task.sleep(for: Self.outageCheckInterval)) != nil
+            if !hadDatabase {
+                outageSeenAt.withLock { $0 = now }
+                hub.deliver(.reset, to: Self.outageTopic)
+            }
+        } while await SharedTicks.sleep(upTo: Self.outageCheckInterval)
     }
 
     /// Runs work that has a fallback, without waiting for the timeouts of a database that does not respond.
@@ -39,11 +43,10 @@ extension Services {
         Task {
             do { sink.yield(.success(try await body())) } catch { sink.yield(.failure(error)) }
         }
-        let watch = Task {
-            repeat { try await Task.sleep(for: Self.outageCheckInterval) } while hasDatabase
-            sink.yield(.failure(outage))
+        let watch = hub.subscribe(to: Self.outageTopic) { [self] _ in
+            if !hasDatabase { sink.yield(.failure(outage)) }
         }
-        defer { watch.cancel() }
+        defer { withExtendedLifetime(watch) {} }
         guard let result = await results.first(where: { _ in true }) else { throw CancellationError() }
         return try result.get()
     }

@@ -1,3 +1,4 @@
+import Synchronization
 import JSONDocuments
 import NIOCore
 import NIOWebSocket
@@ -36,6 +37,10 @@ package struct SocketRoute: Sendable {
 /// A WebSocket that exchanges JSON objects with a `type`. It sends pings, and closes when the client is silent or too
 /// slow.
 package struct WebSocket: Sendable {
+    fileprivate final class Options: Sendable {
+        let ignoresPongs = Atomic(false)
+    }
+
     /// The most bytes of a message from the client.
     static let messageLimit = 16 << 10
     /// Messages from the client that wait for the handler; more close the connection.
@@ -46,6 +51,7 @@ package struct WebSocket: Sendable {
     /// The client's messages, including one pong for each ping, until the connection closes.
     package let messages: AsyncStream<JSONValue>
     private let channel: any Channel
+    fileprivate let options = Options()
 
     /// Adds the WebSocket's handlers to the pipeline. Must be called on the channel's event loop.
     init(on channel: any Channel, after predecessor: any ChannelHandler) throws {
@@ -62,6 +68,9 @@ package struct WebSocket: Sendable {
                 minNonFinalFragmentSize: 1, maxAccumulatedFrameCount: 64, maxAccumulatedFrameSize: Self.messageLimit),
             WebSocketHandler(socket: self, messages: stream.continuation), position: .after(predecessor))
     }
+
+    /// Leaves pongs out of ``messages``, so that an idle connection wakes no task.
+    package func ignorePongs(_ ignores: Bool) { options.ignoresPongs.store(ignores, ordering: .relaxed) }
 
     package func send(_ message: JSONValue) { send(encoded: message.encoded) }
 
@@ -93,6 +102,8 @@ private final class WebSocketHandler: ChannelInboundHandler {
     typealias InboundIn = WebSocketFrame
 
     private static let pingInterval = TimeAmount.seconds(10)
+    /// Pings are sent at multiples of this time, so that many share one wake-up of the loop.
+    private static let pingTick = TimeAmount.milliseconds(500)
     private static let silenceLimit = TimeAmount.seconds(30)
     /// Messages from the client between two pings; more close the connection.
     private static let rateLimit = 200
@@ -110,7 +121,9 @@ private final class WebSocketHandler: ChannelInboundHandler {
         self.messages = messages
     }
 
-    func handlerAdded(context: ChannelHandlerContext) { schedulePing(on: context.eventLoop) }
+    func handlerAdded(context: ChannelHandlerContext) {
+        schedulePing(after: .now() + Self.pingTick, on: context.eventLoop)
+    }
 
     func handlerRemoved(context: ChannelHandlerContext) {
         timer?.cancel()
@@ -128,7 +141,7 @@ private final class WebSocketHandler: ChannelInboundHandler {
             let text = frame.unmaskedData
             if text == Self.pong {
                 // Further pongs only probe the connection, so they are not parsed and wake no task.
-                guard awaitsPong else { return }
+                guard awaitsPong, !socket.options.ignoresPongs.load(ordering: .relaxed) else { return }
                 awaitsPong = false
             }
             guard let message = try? JSONParser.parse(Array(buffer: text)), message["type"]?.text != nil
@@ -150,15 +163,16 @@ private final class WebSocketHandler: ChannelInboundHandler {
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) { context.close(promise: nil) }
 
-    private func schedulePing(on loop: any EventLoop) {
-        timer = loop.assumeIsolated().scheduleTask(in: Self.pingInterval) { [self] in
+    private func schedulePing(after start: NIODeadline, on loop: any EventLoop) {
+        let sinceTick = TimeAmount.nanoseconds(Int64(start.uptimeNanoseconds) % Self.pingTick.nanoseconds)
+        timer = loop.assumeIsolated().scheduleTask(deadline: start + Self.pingInterval - sinceTick) { [self] in
             guard NIODeadline.now() - lastHeard < Self.silenceLimit else {
                 return socket.close(code: 4_408, reason: "no answer to pings")
             }
             framesSincePing = 0
             awaitsPong = true
             socket.send(["type": "ping"])
-            schedulePing(on: loop)
+            schedulePing(after: .now(), on: loop)
         }
     }
 }

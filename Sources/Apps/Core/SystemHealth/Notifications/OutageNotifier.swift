@@ -1,3 +1,4 @@
+import Database
 import Alerts
 import AppCore
 import Logging
@@ -15,7 +16,7 @@ struct OutageNotifier: Sendable {
     @Sendable func run() async {
         var states: [String: Announcements] = [:]
         var covered: Set<String> = []
-        while (try? await Task.sleep(for: Self.interval)) != nil {
+        while await SharedTicks.sleep(upTo: Self.interval) {
             let isDown = !monitor.isDatabaseUp
             let announced = publish(states, isDown: isDown)
             // The last result stays after the outage, while its alert is ending.
