@@ -173,7 +173,7 @@ public struct ErasureDriver: Sendable {
     private func identifiersWithHeldMessages() async throws -> [CustomerID: [CustomerIdentifier]] {
         var found: [CustomerID: [CustomerIdentifier]] = [:]
         for peer in node.map.nodes where node.format >= .v25 {
-            for (target, command) in try await node.held(IdentifierCommand.self, on: peer) {
+            for (target, command) in try await node.held(like: IdentifierCommand.letGo(CustomerID("")), on: peer) {
                 guard case .letGo(let customer) = command, let identifier = CustomerIdentifier(target.key) else {
                     continue
                 }

@@ -217,6 +217,7 @@ public struct AssembledNode: Sendable {
         node.recoveryPostponed = { [logger] shard, lost in
             logger.error("shard \(shard) has too much work to reconcile with shard \(lost); raise the version floor")
         }
+        node.unreadable = { [logger] in logger.error("\($0.description)") }
         connect(storage, to: &node)
         node.announceRefused = { [logger] reason in
             logger.warning("the registry does not take what this node says of itself: \(reason)")

@@ -120,10 +120,36 @@ extension EvictionTests {
         #expect(list.isOpen && erasure.isOpen)
         snapshotStorage.resumeReads()
         pass(seconds: 1)
-        let held = try start { [other] in try await $0.held(CounterCommand.self, on: $0.id).map(\.target) == [other] }
+        let held = try start { [other] in
+            try await $0.held(like: CounterCommand.add(0), on: $0.id).map(\.target) == [other]
+        }
         #expect(!list.isOpen && !erasure.isOpen && !held.isOpen)
         try content.write(to: file)
         pass(seconds: 1)
         #expect(numbers(of: other) == [200, 1])
+    }
+
+    @Test func `a backlog for an unreadable entity stops no stream, and arrives in order once it is readable`() throws {
+        let file = try evictIdle()
+        let content = try Data(contentsOf: file)
+        try FileManager.default.removeItem(at: file)
+        let sender = cluster.counter(on: NodeID("n2"))
+        let backlog: [UInt64] = Array(1_000..<11_100)
+        cluster.call(.passOn(to: other.key, backlog), sender)
+        cluster.call(.passOn(to: ended.key, [1]), sender)
+        pass(seconds: 6)
+        #expect(numbers(of: ended) == [100, 1])
+        let others = try start { try await $0.held(like: CounterCommand.forget, on: $0.id).isEmpty }
+        #expect(!others.isOpen)
+
+        restartFromSnapshot()
+        cluster.call(.passOn(to: other.key, [2]), sender)
+        cluster.call(.passOn(to: ended.key, [3]), sender)
+        pass(seconds: 4)
+        #expect(numbers(of: ended) == [100, 1, 3])
+        try content.write(to: file)
+        pass(seconds: 7)
+        let isComplete = numbers(of: other) == [200] + backlog + [2]
+        #expect(isComplete)
     }
 }

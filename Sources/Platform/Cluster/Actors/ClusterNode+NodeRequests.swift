@@ -83,7 +83,8 @@ extension ClusterNode {
         case .settled(let number):
             let shards = shardsInOrder.filter { leader(of: $0.id) ?? id == id }
             settling.look(at: shards, number) { respond(Self.flag($0)) }
-        case .heldMessages(let method): encodeHeldMessages(of: method, in: shardsInOrder[...], respond)
+        case .heldMessages(let method, let tag):
+            encodeHeldMessages(of: method, tag: tag, in: shardsInOrder[...], respond)
         case .archived(let page): read(page, respond)
         case .archivedByLeader(let page): readAsLeader(page, respond)
         case .softReceipt(let numbers, let sender): respond(softReceipt(for: numbers, from: sender).encoded)

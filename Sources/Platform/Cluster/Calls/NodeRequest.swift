@@ -31,8 +31,8 @@ enum NodeRequest: WireValue, Equatable {
     case feed(FeedQuery)
     /// The sealed state of an evicted entity, or no bytes if the node cannot read it. Format 24, or 25 if it is idle.
     case historyEntry(ShardID, UInt32, isIdle: Bool)
-    /// The messages of one method that the node's replicas hold: a list of ``StreamMessage``. Format 25.
-    case heldMessages(method: UInt16)
+    /// The messages of one method and case that the node's replicas hold: a list of ``StreamMessage``. Format 25.
+    case heldMessages(method: UInt16, tag: UInt8)
     /// Whether the soft messages with these numbers have arrived: a ``SoftReceipt``. Format 25.
     case softReceipt(Range<UInt64>, sender: NodeID)
     /// The number of the entity's shard, or no bytes if the node's directory lacks it. Format 25.
@@ -81,10 +81,11 @@ enum NodeRequest: WireValue, Equatable {
             writer.write(UInt8(isIdle ? 33 : 32))
             writer.write(shard.number)
             writer.write(entry)
-        case .heldMessages(let method):
+        case .heldMessages(let method, let tag):
             writer.require(.v25)
             writer.write(UInt8(34))
             writer.write(method)
+            writer.write(tag)
         case .softReceipt(let numbers, let sender):
             writer.require(.v25)
             writer.write(UInt8(40))
@@ -117,7 +118,7 @@ enum NodeRequest: WireValue, Equatable {
         case 31: self = .feed(try reader.read())
         case let tag where tag == 32 || tag == 33:
             self = .historyEntry(ShardID(try reader.read(UInt32.self)), try reader.read(UInt32.self), isIdle: tag == 33)
-        case 34: self = .heldMessages(method: try reader.read(UInt16.self))
+        case 34: self = .heldMessages(method: try reader.read(UInt16.self), tag: try reader.read(UInt8.self))
         case 40:
             let (first, end) = (try reader.read(UInt64.self), try reader.read(UInt64.self))
             self = .softReceipt(first..<max(first, end), sender: NodeID(try reader.readString()))

@@ -2,11 +2,14 @@ internal import Primitives
 
 /// Messages that wait for their targets to be restored, in order of arrival for each target.
 struct HeldMessages {
-    /// A stream stops at the message that would exceed this, and its sender retries.
+    /// A stream stops at the message that would exceed this, and its sender retries. Messages for unreadable entities
+    /// do not count: they would take the same memory in the sender's outbox, together with all that follow them.
     static let limit = 10_000
 
-    private(set) var byTarget: [EntityID: [StreamMessage]] = [:]
+    private(set) var byTarget: [EntityID: ArraySlice<StreamMessage>] = [:]
     private(set) var count = 0
+    /// The sum of the payloads' hashes.
+    private(set) var hash: UInt64 = 0
     var messages: [StreamMessage] { byTarget.sorted { $0.key < $1.key }.flatMap(\.value) }
 
     mutating func apply(_ change: HistoryChange, stubs: StubTable) {
@@ -20,8 +23,9 @@ struct HeldMessages {
                 hold(StreamMessage(target: target, method: message.method, payload: message.payload))
             }
         case .deliver(let entity):
-            guard let messages = byTarget[entity] else { return }
-            byTarget[entity] = messages.count > 1 ? Array(messages.dropFirst()) : nil
+            guard let message = byTarget[entity]?.popFirst() else { return }
+            if byTarget[entity]?.isEmpty == true { byTarget[entity] = nil }
+            hash &-= StableHash.of(message.payload)
             count -= 1
         case .evict, .restore, .delete: break
         }
@@ -29,6 +33,7 @@ struct HeldMessages {
 
     private mutating func hold(_ message: StreamMessage) {
         byTarget[message.target, default: []].append(message)
+        hash &+= StableHash.of(message.payload)
         count += 1
     }
 }

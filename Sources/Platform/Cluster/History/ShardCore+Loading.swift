@@ -7,6 +7,8 @@ internal import Primitives
 extension ShardCore {
     /// Entities with held messages that one tick tries to load.
     private static let retriesPerTick = 64
+    /// Held messages that an entity decides in one step. The next tick continues.
+    private static let deliverySlice = 512
     /// Unreadable entities are loaded for their timers and for compaction only every 5 minutes.
     private static let unreadableTicks = 1_200
 
@@ -34,13 +36,15 @@ extension ShardCore {
         if let stub = state.history.stubs[entity] { return load(stub) }
         // A timer that came due on disk goes first, so that nobody reads expired data.
         if let due = active(entity)?.nextDue, due <= now(clock), !areTimersPaused { fireTimer(of: entity, at: clock) }
-        for message in overlay.held.byTarget[entity] ?? [] {
+        let count = overlay.held.byTarget[entity]?.count ?? 0
+        for message in Array(overlay.held.byTarget[entity, default: []].prefix(Self.deliverySlice)) {
             var record = ShardRecord(time: now(clock))
             record.history = [.deliver(entity)]
             deliver(message, in: record)
             // A list or an erasure may be waiting for it.
             hurry()
         }
+        guard count <= Self.deliverySlice else { return }
         for next in waiting.take(for: entity) {
             request(entity, next.input, key: next.key, slot: next.slot, trace: next.trace, at: clock)
         }
@@ -61,7 +65,7 @@ extension ShardCore {
         }
         guard let bytes, let copy = settings.table.cell(for: entity, state: bytes) else {
             for next in waiting.take(for: entity) { refuse(next.slot, .notExecuted(.unreadable)) }
-            overlay.unreadable.insert(entity)
+            if overlay.unreadable.insert(entity).inserted { effects.append(.unreadable(entity)) }
             return
         }
         overlay.unreadable.remove(entity)
@@ -87,7 +91,14 @@ extension ShardCore {
         for next in waiting.take(waitingSince: ticks - WaitingRequests.timeoutTicks) {
             refuse(next.slot, .notExecuted(.expired))
         }
-        if ticks % Self.unreadableTicks == 0 { overlay.unreadable = [] }
+        if ticks % Self.unreadableTicks == 0 {
+            overlay.unreadable = overlay.unreadable.filter { overlay.held.byTarget[$0] != nil }
+        }
+        if overlay.format >= .v25 {
+            overlay.heldBacklog = overlay.held.byTarget.reduce(0) { sum, held in
+                overlay.unreadable.contains(held.key) || cells[held.key] != nil ? sum + held.value.count : sum
+            }
+        }
         // Targets take turns, so that unreadable ones do not starve the others.
         let targets = overlay.held.byTarget.keys.sorted()
         for offset in 0..<min(targets.count, Self.retriesPerTick) {

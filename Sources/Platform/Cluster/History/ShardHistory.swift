@@ -28,7 +28,9 @@ extension ShardHistory {
     /// The completed parts of both series.
     var parts: [Range<UInt64>] { [ended.parts(in: .history), idle.parts(in: .idle)] }
 
-    var hash: UInt64 { StableHash.combine(stubs.hash, StableHash.of(held.encoded)) }
+    func hash(in format: FormatVersion) -> UInt64 {
+        StableHash.combine(stubs.hash, format >= .v25 ? held.hash : StableHash.of(held.encoded))
+    }
 
     /// The end of the oldest idle part, if most entries are unused. Evicting its entities again frees that part.
     var lastEntryToCompact: UInt32? {

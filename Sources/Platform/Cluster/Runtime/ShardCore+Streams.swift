@@ -218,7 +218,9 @@ extension ShardCore {
     }
 
     /// Returns false if a logged message for this entity can be neither decided nor held.
-    func canReceive(for entity: EntityID) -> Bool { overlay.held.count < HeldMessages.limit || !isOffline(entity) }
+    func canReceive(for entity: EntityID) -> Bool {
+        overlay.held.count - overlay.heldBacklog < HeldMessages.limit || !isOffline(entity)
+    }
 
     func takeInOrder(_ message: StreamMessage, _ place: ShardRecord.StreamPlace?, at clock: Instant) {
         var record = record(of: place, at: clock)

@@ -17,6 +17,8 @@ enum ShardEffect {
     case archive(ArchivePart)
     /// Read the state of an evicted entity, then call ``ShardCore/loaded(_:from:_:at:)``.
     case load(EntityID, Stub.Location)
+    /// No reachable replica can read this evicted entity.
+    case unreadable(EntityID)
     /// An eviction, restore or deletion is committed, or a message is held: call
     /// ``ShardCore/serveWaiting(for:at:)``.
     case moved(EntityID)

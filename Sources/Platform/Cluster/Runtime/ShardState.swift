@@ -125,6 +125,8 @@ struct ShardOverlay {
     var idle = IdleCandidates()
     /// Evicted entities that no replica could read recently.
     var unreadable: Set<EntityID> = []
+    /// The held messages, as of the last tick, whose targets are unreadable or are working through a backlog.
+    var heldBacklog = 0
     /// The new epochs of recovered shards whose reconciliation waits for format 25, or for the directory.
     var postponed: [ShardID: UInt64] = [:]
     /// The permit under which a backlog of evicted entities is being deleted, and its last tick.

@@ -119,7 +119,7 @@ extension ShardCore {
         writer.write(state.time)
         writer.write(state.epoch)
         writer.write(state.streams)
-        if state.format >= .v24 { writer.write(state.history.hash) }
+        if state.format >= .v24 { writer.write(state.history.hash(in: state.format)) }
         let rest = StableHash.combine(StableHash.of(writer.bytes), state.requests.hash)
         let entities = stateHash.value { id in
             guard let resident = cells[id], resident.isCommitted else { return nil }

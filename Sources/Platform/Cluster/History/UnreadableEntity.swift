@@ -1,12 +1,11 @@
-internal import Cluster
-internal import Primitives
+public import Primitives
 
 /// The failure of a call to an entity that no replica can read, with advice for the operator.
-struct UnreadableEntity: Error, CustomStringConvertible {
-    let entity: EntityID
+public struct UnreadableEntity: Error, CustomStringConvertible {
+    public let entity: EntityID
     let shard: ShardID
 
-    var description: String {
+    public var description: String {
         // An identifier's key is an address, which no erasure would remove from the node's output.
         let name = entity.kind == .identifier ? "an identifier" : entity.description
         return "no reachable replica can read \(name) in the archive of shard \(shard.number). "
@@ -16,7 +15,9 @@ struct UnreadableEntity: Error, CustomStringConvertible {
 
 extension TandemSystem {
     /// Makes a call to an entity, and names the entity in the error if it is unreadable.
-    @discardableResult func reading<Reply>(_ entity: EntityID, _ call: () async throws -> Reply) async throws -> Reply {
+    @discardableResult public func reading<Reply>(
+        _ entity: EntityID, _ call: () async throws -> Reply
+    ) async throws -> Reply {
         do { return try await call() } catch CallError.notExecuted(.unreadable) {
             throw UnreadableEntity(entity: entity, shard: node.map.shard(of: entity))
         }
