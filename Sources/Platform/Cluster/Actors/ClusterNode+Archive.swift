@@ -185,7 +185,7 @@ extension ClusterNode {
         }
     }
 
-    private static func answer(_ entries: [ArchivedEntry]?) -> [UInt8] {
+    static func answer(_ entries: [ArchivedEntry]?) -> [UInt8] {
         var writer = ByteWriter()
         writer.write(entries != nil)
         writer.writeCount(entries?.count ?? 0)
@@ -205,7 +205,7 @@ extension ClusterNode {
         }
     }
 
-    private static func entries(_ answer: [UInt8]) -> [ArchivedEntry]? {
+    static func entries(_ answer: [UInt8]) -> [ArchivedEntry]? {
         var reader = ByteReader(answer)
         guard (try? reader.readFlag()) == true, let count = try? reader.readCount(each: 4) else { return nil }
         var entries: [ArchivedEntry] = []
@@ -279,7 +279,10 @@ extension ClusterNode {
                 let missing = ranges.compactMap {
                     files.missingPart(group: id.number, of: $0.clamped(to: first..<UInt64.max))
                 }
-                guard let part = missing.first else { return archiveRepair.end() }
+                guard let part = missing.first else {
+                    if first == 0 { files.blocked.remove(id.number) }
+                    return archiveRepair.end()
+                }
                 let map = map
                 fetch(part, of: shard, at: 0, from: map.nodes.filter { $0 != self.id && map.hosts($0, id) }[...])
             }
@@ -290,12 +293,18 @@ extension ClusterNode {
     private func fetch(_ part: UInt64, of shard: Shard, at offset: UInt64, from peers: ArraySlice<NodeID>) {
         guard let snapshotStorage = world.snapshotStorage else { return archiveRepair.end() }
         guard let peer = peers.first else {
-            // No peer has this part. Skip it, so that later gaps are still repaired.
+            // No peer has this part. Rebuild it, or skip it so that later gaps are still repaired.
             return snapshotStorage.run { [weak self] files in
                 let later = try? files.archive.names(group: shard.id.number).first { $0.first > part }
                 let series = ArchiveSeries.allCases.first { $0.firstPart > part }
                 let next = [later?.first, series?.firstPart].compactMap(\.self).min()
-                if let next { self?.repair(shard, from: next) } else { self?.archiveRepair.end() }
+                guard let self else { return }
+                @Sendable func resume(isRebuilt: Bool) {
+                    guard let first = isRebuilt ? part + 1 : next else { return self.archiveRepair.end() }
+                    self.repair(shard, from: first)
+                }
+                guard files.blocked.contains(shard.id.number) else { return resume(isRebuilt: false) }
+                rebuild(part, of: shard, resume)
             }
         }
         ask(.archiveFile(shard.id, part: part, offset: offset), of: peer) { [weak self] answer in

@@ -91,6 +91,8 @@ extension ClusterNode {
         case .feedHeads: localFeedHeads { respond($0.encoded) }
         case .feed(let query): serve(query) { respond($0.encoded) }
         case .historyEntry(let shard, let entry, let isIdle): readHistory(entry, isIdle: isIdle, of: shard, respond)
+        case .salvage(let shard, let part, let entries):
+            salvage(entries, part: part, of: shard) { respond(Self.answer($0)) }
         case .progress(let shard):
             confirmDelivered(shard) { progress in
                 var writer = ByteWriter()

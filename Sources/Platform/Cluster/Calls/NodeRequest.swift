@@ -33,6 +33,8 @@ enum NodeRequest: WireValue, Equatable {
     case historyEntry(ShardID, UInt32, isIdle: Bool)
     /// The messages of one method and case that the node's replicas hold: a list of ``StreamMessage``. Format 25.
     case heldMessages(method: UInt16, tag: UInt8)
+    /// The readable states in a part that may be damaged: an optional list of ``ArchivedEntry``. Format 25.
+    case salvage(ShardID, part: UInt64, entries: ClosedRange<UInt64>)
     /// Whether the soft messages with these numbers have arrived: a ``SoftReceipt``. Format 25.
     case softReceipt(Range<UInt64>, sender: NodeID)
     /// The number of the entity's shard, or no bytes if the node's directory lacks it. Format 25.
@@ -86,6 +88,11 @@ enum NodeRequest: WireValue, Equatable {
             writer.write(UInt8(34))
             writer.write(method)
             writer.write(tag)
+        case .salvage(let shard, let part, let entries):
+            writer.require(.v25)
+            writer.write(UInt8(35))
+            writer.write(shard.number)
+            for number in [part, entries.lowerBound, entries.upperBound] { writer.write(number) }
         case .softReceipt(let numbers, let sender):
             writer.require(.v25)
             writer.write(UInt8(40))
@@ -119,6 +126,10 @@ enum NodeRequest: WireValue, Equatable {
         case let tag where tag == 32 || tag == 33:
             self = .historyEntry(ShardID(try reader.read(UInt32.self)), try reader.read(UInt32.self), isIdle: tag == 33)
         case 34: self = .heldMessages(method: try reader.read(UInt16.self), tag: try reader.read(UInt8.self))
+        case 35:
+            let (shard, part) = (ShardID(try reader.read(UInt32.self)), try reader.read(UInt64.self))
+            let (first, last) = (try reader.read(UInt64.self), try reader.read(UInt64.self))
+            self = .salvage(shard, part: part, entries: first...max(first, last))
         case 40:
             let (first, end) = (try reader.read(UInt64.self), try reader.read(UInt64.self))
             self = .softReceipt(first..<max(first, end), sender: NodeID(try reader.readString()))

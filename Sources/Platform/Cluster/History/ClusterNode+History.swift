@@ -61,16 +61,19 @@ extension ClusterNode {
             }
             if let unwritten = shard.unwrittenPart(part) { return pick(from: unwritten.entries) }
             snapshotStorage.read { reader in
+                let number = UInt64(entry)
                 do throws(ArchiveError) {
-                    pick(from: try reader.block(after: UInt64(entry - 1), part: part, group: source.number))
+                    let block = try reader.block(after: number - 1, part: part, group: source.number)
+                    // A rebuilt part can have gaps.
+                    if block.first?.place.number == number { return pick(from: block) }
                 } catch {
-                    // A file has thousands of states, and no replica may have a whole copy.
-                    pick(from: reader.salvageBlock(with: UInt64(entry), part: part, group: source.number))
                     // Archive repair then fetches the file from another replica.
                     if case .damaged(let name) = error {
                         snapshotStorage.run { $0.quarantine(name, group: source.number) }
                     }
                 }
+                // A file has thousands of states, and no replica may have a whole copy.
+                pick(from: (try? reader.salvage(number...number, part: part, group: source.number)) ?? [])
             }
         }
     }

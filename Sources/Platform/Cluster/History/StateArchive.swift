@@ -32,6 +32,13 @@ extension StateArchive {
         completedIndex(of: entry).map { parts(in: series).lowerBound + UInt64($0) }
     }
 
+    /// Returns the entry numbers of a completed part. Those of the oldest one include the deleted parts' numbers.
+    func entries(of part: UInt64, in series: ArchiveSeries) -> ClosedRange<UInt64>? {
+        guard parts(in: series).contains(part) else { return nil }
+        let index = Int(part - parts(in: series).lowerBound)
+        return (index > 0 ? UInt64(completed[index - 1].lastEntry) + 1 : 1)...UInt64(completed[index].lastEntry)
+    }
+
     func estimatedBytes(partBytes: Int) -> Int { completed.count * partBytes + currentBytes }
 
     /// Adds an entry, and returns the current part if the entry completes it.

@@ -25,6 +25,11 @@ extension SnapshotFiles {
         lacking.insert(group)
     }
 
+    mutating func noteBlocked(_ group: UInt32) {
+        lacking.insert(group)
+        blocked.insert(group)
+    }
+
     /// Retries the writes that a full disk refused. Returns true if none is left.
     mutating func settle(group: UInt32) -> Bool { (try? archive.settle(group: group)) != nil }
 
@@ -47,7 +52,7 @@ extension SnapshotFiles {
     /// - Returns: the first part after that file, or nil if the file is missing or damaged.
     mutating func verify(_ part: UInt64, group: UInt32) -> UInt64? {
         let end = archivePiece(holding: part, group: group, at: 0)?.name.parts.upperBound
-        if end == nil { lacking.insert(group) }
+        if end == nil { noteBlocked(group) }
         return end
     }
 

@@ -44,6 +44,8 @@ public struct SnapshotFiles {
     var retained: [UInt32: [ArchiveSeries: UInt64]] = [:]
     /// Groups of which a part was needed and could not be read.
     var lacking: Set<UInt32> = []
+    /// Groups whose snapshot transfer or move waits for a missing part.
+    var blocked: Set<UInt32> = []
     /// At most one incoming transfer for each group. A newer one replaces it.
     private var receivers: [UInt32: (mark: StoredMark, receiver: SnapshotReceiver)] = [:]
 
@@ -98,6 +100,7 @@ public struct SnapshotFiles {
         receivers.removeValue(forKey: group)?.receiver.discard()
         retained[group] = nil
         lacking.remove(group)
+        blocked.remove(group)
         // Files that cannot be deleted contain only committed state, so they merely waste space.
         do { try store.forget(group: group) } catch {}
         do { try archive.forget(group: group) } catch {}
@@ -140,7 +143,7 @@ public struct SnapshotFiles {
                     total: piece.total, offset: offset, bytes: piece.bytes)
             }
         } catch {
-            lacking.insert(group)
+            noteBlocked(group)
             throw .archive(error)
         }
         let total = try store.size(group: group, mark: mark)

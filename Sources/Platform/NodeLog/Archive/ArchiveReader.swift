@@ -43,21 +43,54 @@ public struct ArchiveReader {
         }
     }
 
-    /// Returns the block with an ownerless entry from a quarantined file, or nothing if that block is damaged too.
-    public func salvageBlock(with number: UInt64, part: UInt64, group: UInt32) -> [ArchivedEntry] {
-        for stored in (try? disk.list(ArchiveName.folder(of: group))) ?? [] where stored.hasSuffix(LogPath.damaged) {
-            guard let name = ArchiveName(file: String(stored.dropLast(LogPath.damaged.count))),
-                name.parts.contains(part),
-                let file = try? ArchiveFile(disk, name, in: group, isQuarantined: true),
-                let block = file.directory.blocks.lastIndex(where: { $0.place.number <= number }),
-                let entries = try? file.block(block, on: disk)
-            else { continue }
-            return entries
-        }
-        return []
+    /// Returns the ownerless entries with these numbers from the intact blocks of all files that have a part, including
+    /// quarantined ones. They are in any order, and may repeat.
+    /// - Parameter bytes: each file is read backwards, until the entries before the last number reach this size.
+    public func salvage(
+        _ numbers: ClosedRange<UInt64>, upTo bytes: Int = .max, part: UInt64, group: UInt32
+    ) throws(ArchiveError) -> [ArchivedEntry] {
+        try Self.retrying { () throws(ArchiveError) in try salvageFiles(numbers, bytes, part, group) }
     }
 
-    /// Repeats a read whose file a concurrent merge has replaced.
+    private func salvageFiles(
+        _ numbers: ClosedRange<UInt64>, _ bytes: Int, _ part: UInt64, _ group: UInt32
+    ) throws(ArchiveError) -> [ArchivedEntry] {
+        var found: [ArchivedEntry] = []
+        let files = try ArchiveError.onDisk { () throws(DiskError) in try disk.list(ArchiveName.folder(of: group)) }
+        for stored in files {
+            let isQuarantined = stored.hasSuffix(LogPath.damaged)
+            guard let name = ArchiveName(file: String(stored.dropLast(isQuarantined ? LogPath.damaged.count : 0))),
+                name.parts.contains(part)
+            else { continue }
+            do throws(ArchiveError) {
+                let file = try ArchiveFile(disk, name, in: group, isQuarantined: isQuarantined)
+                found += try salvage(numbers, upTo: bytes, from: file)
+            } catch .damaged { continue }
+        }
+        return found
+    }
+
+    private func salvage(
+        _ numbers: ClosedRange<UInt64>, upTo bytes: Int, from file: ArchiveFile
+    ) throws(ArchiveError) -> [ArchivedEntry] {
+        let blocks = file.directory.blocks
+        let first = max(0, blocks.firstPlace { $0.place.number > numbers.lowerBound } - 1)
+        let end = blocks.firstPlace { $0.place.number > numbers.upperBound }
+        var found: [ArchivedEntry] = []
+        var size = 0
+        for block in (first..<end).reversed() {
+            let entries: [ArchivedEntry]
+            do throws(ArchiveError) { entries = try file.block(block, on: disk) } catch .damaged { continue }
+            for entry in entries.reversed() where numbers.contains(entry.place.number) {
+                if entry.place.number < numbers.upperBound { size += entry.content.count }
+                guard size < bytes else { return found }
+                found.append(entry)
+            }
+        }
+        return found
+    }
+
+    /// Repeats a read whose file a concurrent merge or quarantine has replaced.
     private static func retrying(
         _ read: () throws(ArchiveError) -> [ArchivedEntry]
     ) throws(ArchiveError) -> [ArchivedEntry] {
