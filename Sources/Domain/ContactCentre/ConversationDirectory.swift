@@ -4,6 +4,9 @@ public import Routing
 
 /// Lists conversations over all shards: keys first, then each conversation from its own log.
 public struct ConversationDirectory: Sendable {
+    /// The view is nil if no replica can read the conversation.
+    public typealias Candidate = (key: String, view: ConversationView?)
+
     private let system: TandemSystem
 
     public init(system: TandemSystem) { self.system = system }
@@ -12,7 +15,15 @@ public struct ConversationDirectory: Sendable {
     /// - Returns: fewer than `limit` only at the end of the list.
     public func list(matching query: IndexQuery, limit: Int, after: ConversationID?) async throws -> [ConversationView]
     {
-        var (views, last) = ([ConversationView](), after?.key ?? "")
+        try await candidates(matching: query, limit: limit, after: after).map { candidate in
+            guard let view = candidate.view else { throw CallError.notExecuted(.unreadable) }
+            return view
+        }
+    }
+
+    /// Like ``list(matching:limit:after:)``, but also returns the unreadable conversations instead of failing.
+    public func candidates(matching query: IndexQuery, limit: Int, after: ConversationID?) async throws -> [Candidate] {
+        var (views, last) = ([Candidate](), after?.key ?? "")
         // Retention can delete a conversation between the listing of its key and the read.
         while views.count < limit {
             let wanted = limit - views.count
@@ -44,13 +55,17 @@ public struct ConversationDirectory: Sendable {
         return try await keys + system.keys(of: .workItem, matching: query, after: after, limit: limit - keys.count)
     }
 
-    private func read(_ keys: [String]) async throws -> [ConversationView] {
-        var views: [String: ConversationView] = [:]
-        try await withThrowingTaskGroup(of: ConversationView?.self) { group in
+    private func read(_ keys: [String]) async throws -> [Candidate] {
+        var views: [String: Candidate] = [:]
+        try await withThrowingTaskGroup(of: Candidate?.self) { group in
             for key in keys {
-                group.addTask { try await system.conversation(ConversationID(key)).view() }
+                group.addTask {
+                    do {
+                        return try await system.conversation(ConversationID(key)).view().map { (key, $0) }
+                    } catch CallError.notExecuted(.unreadable) { return (key, nil) }
+                }
             }
-            for try await case .some(let view) in group { views[view.id.key] = view }
+            for try await case .some(let candidate) in group { views[candidate.key] = candidate }
         }
         return keys.compactMap { views[$0] }
     }

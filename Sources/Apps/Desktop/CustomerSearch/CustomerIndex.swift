@@ -109,8 +109,8 @@ struct CustomerIndex: FeedConsumer {
             SELECT id FROM customer_index WHERE id > \(position ?? "") AND id <= \(page.nextCursor ?? "~")
                 AND NOT EXISTS (SELECT FROM customer_index_erased WHERE id = customer_index.id AND isfinite(read_at))
             """)
-        try await remove(
-            Array(Set(covered.map { try $0.get("id") }).subtracting(page.items.map(\.id))), in: transaction)
+        let existing = page.items.map(\.id) + (page.unreadable ?? [])
+        try await remove(Array(Set(covered.map { try $0.get("id") }).subtracting(existing)), in: transaction)
         do {
             try await transaction.savepoint { try await store(page.items, readAt: time, in: $0) }
         } catch  where !FeedRetryPolicy.isOutage(error) {

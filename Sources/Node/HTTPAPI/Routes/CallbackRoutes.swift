@@ -28,7 +28,7 @@ enum CallbackRoutes {
             answers: [
                 .init(
                     status: 200, note: "A page. Any page can be shorter than the limit, or empty.",
-                    schema: .page(.conversation))
+                    schema: ConversationListRoute.pageSchema)
             ], handler: list),
         Route(
             method: "GET", template: one, summary: "Read a callback", roles: Role.everyReaderAnd([.agent]),

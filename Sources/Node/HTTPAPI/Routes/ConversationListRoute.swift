@@ -10,6 +10,8 @@ enum ConversationListRoute {
     /// The number of conversations that are read at once.
     private static let batch = 500
 
+    static let pageSchema = Schema.adding([UnreadableItems.field], to: .page(.conversation), as: "ConversationPage")
+
     static let route = Route(
         method: "GET", template: "\(Route.base)/conversations", summary: "List conversations",
         roles: Role.everyReaderAnd([.compliance]),
@@ -29,7 +31,7 @@ enum ConversationListRoute {
         answers: [
             .init(
                 status: 200, note: "A page. Any page can be shorter than the limit, or empty.",
-                schema: .page(.conversation))
+                schema: pageSchema)
         ], handler: list)
 
     private static func list(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
@@ -58,6 +60,7 @@ enum ConversationListRoute {
         let directory = ConversationDirectory(system: services.system)
         let began = services.now
         let threaded = try await threadViews(request, services)
+        let unreadable = UnreadableItems(request)
         var items: [JSONValue] = []
         var last = paging.after
         var scanned = 0
@@ -65,16 +68,21 @@ enum ConversationListRoute {
         scan: while scanned < scanLimit, !isOver {
             // Most candidates match, so the first batch is just long enough to show whether the list continues.
             let batch = scanned == 0 ? paging.limit + 1 : Self.batch
-            let views =
+            let views: [ConversationDirectory.Candidate] =
                 if let threaded {
-                    threaded.filter { $0.id.key > last ?? "" }
+                    threaded.filter { $0.id.key > last ?? "" }.map { ($0.id.key, $0) }
                 } else {
-                    try await directory.list(matching: query, limit: batch, after: last.map { ConversationID($0) })
+                    try await directory.candidates(
+                        matching: query, limit: batch, after: last.map { ConversationID($0) })
                 }
             isOver = views.count < batch
-            for (index, view) in views.enumerated() {
+            for (index, candidate) in views.enumerated() {
                 scanned += 1
-                last = view.id.key
+                last = candidate.key
+                guard let view = candidate.view else {
+                    try unreadable.add(candidate.key)
+                    continue
+                }
                 if isMeant(view), let item = try await item(view, request, services) { items.append(item.body) }
                 if items.count == paging.limit {
                     isOver = isOver && index == views.count - 1
@@ -83,7 +91,9 @@ enum ConversationListRoute {
             }
         }
         let cursor = isOver ? nil : last.map { JSONValue.text($0) }
-        return APIAnswer(200, .fields(["items": .list(items), "nextCursor": cursor, "asOf": .time(began)]))
+        return APIAnswer(
+            200,
+            .fields(["items": .list(items), "nextCursor": cursor, "asOf": .time(began), "unreadable": unreadable.json]))
     }
 
     /// Returns the conversations that `threadKey` names, ordered by id; nil without that filter.

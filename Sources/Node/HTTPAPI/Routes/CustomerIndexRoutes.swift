@@ -21,8 +21,10 @@ enum CustomerIndexRoutes {
                 "contactDivisions", texts,
                 "The divisions of the customer's queues and conversations; an empty text stands for none."),
         ])
+    private static let recordPage = Schema.adding([UnreadableItems.field], to: .page(record), as: "CustomerRecordPage")
     private static let matches = Schema.adding(
-        [.optional("divisions", texts, "The divisions that were searched; absent for all.")], to: .customerMatches,
+        [.optional("divisions", texts, "The divisions that were searched; absent for all."), UnreadableItems.field],
+        to: .customerMatches,
         as: "VisibleCustomers")
 
     static let routes: [Route] = [
@@ -30,7 +32,7 @@ enum CustomerIndexRoutes {
             method: "GET", template: "\(Route.base)/customer-records", summary: "List customers for a search index",
             roles: [.admin, .integration],
             query: [ids, cursor],
-            answers: [.init(status: 200, note: "The records that exist, each unmerged.", schema: .page(record))],
+            answers: [.init(status: 200, note: "The records that exist, each unmerged.", schema: recordPage)],
             handler: records),
         Route(
             method: "GET", template: "\(Route.base)/customer-matches",
@@ -66,7 +68,8 @@ enum CustomerIndexRoutes {
             keys = try await services.node.keys(of: .customer, after: request.query["cursor"] ?? "", limit: batchLimit)
             next = keys.last
         }
-        let items = try await read(keys) { id in
+        let unreadable = UnreadableItems(request, failingWith: ["ids"])
+        let items = try await read(keys, unreadable) { id in
             guard let view = try await services.system.customer(id).view() else { return .null }
             try await auditRead(of: [id], request, services)
             var journey = JourneyFilter(of: [view], access)
@@ -78,7 +81,11 @@ enum CustomerIndexRoutes {
             ])
         }
         return APIAnswer(
-            200, .fields(["items": items, "nextCursor": next.map(JSONValue.text), "asOf": .time(services.now)]))
+            200,
+            .fields([
+                "items": items, "nextCursor": next.map(JSONValue.text), "asOf": .time(services.now),
+                "unreadable": unreadable.json,
+            ]))
     }
 
     /// Leaves out the applications' own reads, which no user sees: each search result is audited under its user.
@@ -97,13 +104,18 @@ enum CustomerIndexRoutes {
             }
             keys = try await CustomerRoutes.holders(of: identifiers, access, services).map(\.id.key)
         }
-        let items = try await read(keys + (try named(in: request) ?? [])) { id in
+        let unreadable = UnreadableItems(request, failingWith: ["identifier"])
+        let items = try await read(keys + (try named(in: request) ?? []), unreadable) { id in
             guard let group = try await CustomerGroup(of: id, services.system), try await access.sees(group.primary)
             else { return .null }
             try await services.accesses.note(.found, of: group.members.map(\.id), by: request, services)
             return CustomerBody.match(group.whole)
         }
-        return APIAnswer(200, .fields(["items": items, "divisions": access.divisions.map { list($0.sorted()) }]))
+        return APIAnswer(
+            200,
+            .fields([
+                "items": items, "divisions": access.divisions.map { list($0.sorted()) }, "unreadable": unreadable.json,
+            ]))
     }
 
     private static func access(of request: APIRequest, _ services: APIServices) async throws -> CustomerAccess {
@@ -122,9 +134,12 @@ enum CustomerIndexRoutes {
 
     /// Reads concurrently, and returns the distinct items that are not null.
     private static func read(
-        _ keys: [String], item: @escaping @Sendable (CustomerID) async throws -> JSONValue
+        _ keys: [String], _ unreadable: UnreadableItems,
+        item: @escaping @Sendable (CustomerID) async throws -> JSONValue
     ) async throws -> JSONValue {
-        let items = try await DirectoryRoutes.read(keys.map { (CustomerID($0), ()) }) { id, _ in try await item(id) }
+        let items = try await DirectoryRoutes.read(keys.map { (CustomerID($0), ()) }) { id, _ in
+            try await unreadable.read(id.key) { () -> JSONValue? in try await item(id) } ?? .null
+        }
         var seen: Set<String> = []
         return .list(items.filter { item in item["id"]?.text.map { seen.insert($0).inserted } ?? false })
     }

@@ -19,7 +19,10 @@ enum WorkItemListRoute {
         .init(name: "includeTerminated", schema: .choice(["true", "false"]), note: "Includes items that have ended."),
     ]
     private static let page = Schema.adding(
-        [.optional("total", .count, "The matching items on all pages. Absent if terminated items are included.")],
+        [
+            .optional("total", .count, "The matching items on all pages. Absent if terminated items are included."),
+            UnreadableItems.field,
+        ],
         to: .page(.workItem), as: "WorkItemPage")
 
     static let route = Route(
@@ -44,6 +47,7 @@ enum WorkItemListRoute {
         let search = try await WorkItemSearch(filter, states: states, order: sort.order, centre, services)
         var (items, seen) = ([JSONValue](), Set<String>())
         var (scanned, isOver) = (0, false)
+        let unreadable = UnreadableItems(request)
         var total: Int?
         while items.count < paging.limit, scanned < scanLimit, !isOver {
             // Nearly all candidates match. One more than a batch shows whether the list continues.
@@ -51,7 +55,8 @@ enum WorkItemListRoute {
             let found = try await search.candidates(after: last, limit: batch + 1)
             let rows = Array(found.rows.prefix(batch))
             let bodies = try await StatisticsReport.each(Array(rows.indices)) { index -> JSONValue? in
-                let item = try await WorkItemBody.read(ConversationID(rows[index].key), services)
+                let key = rows[index].key
+                let item = try await unreadable.read(key) { try await WorkItemBody.read(ConversationID(key), services) }
                 guard let item, filter.matches(item), states.isEmpty || states.contains(item.routingState) else {
                     return nil
                 }
@@ -68,6 +73,10 @@ enum WorkItemListRoute {
         let cursor = isOver ? nil : last.map { JSONValue.text(sort.cursor(after: $0)) }
         let count = total.map { JSONValue.integer(Int64($0)) }
         return APIAnswer(
-            200, .fields(["items": .list(items), "nextCursor": cursor, "asOf": .time(began), "total": count]))
+            200,
+            .fields([
+                "items": .list(items), "nextCursor": cursor, "asOf": .time(began), "total": count,
+                "unreadable": unreadable.json,
+            ]))
     }
 }

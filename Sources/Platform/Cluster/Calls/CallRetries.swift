@@ -35,6 +35,8 @@ package struct CallRetries: Sendable {
         let limit: Instant
         switch error {
         case .keyReused, .tooLarge, .malformed: return .fail(error)
+        // The leader has tried every replica, and a list or backup can meet thousands of these.
+        case .notExecuted(.unreadable) where unknown == nil: return .fail(error)
         case .notExecuted: limit = unknown == nil ? min(held, end) : end
         case .outcomeUnknown:
             unknown = error

@@ -1,0 +1,32 @@
+import Cluster
+internal import JSONDocuments
+import Synchronization
+
+/// Collects the ids that a page leaves out because no replica can read their entities.
+final class UnreadableItems: Sendable {
+    static let field = Schema.Field.optional(
+        "unreadable", .list(.text(1...512)), "The ids that are left out because their stored data is damaged.")
+
+    private let ids = Mutex<Set<String>>([])
+    private let isLookUp: Bool
+
+    /// - Parameter lookUps: the query parameters with which a request fails instead. Their callers conclude from an
+    ///   absent item that it does not exist.
+    init(_ request: APIRequest, failingWith lookUps: [String] = ["externalId", "customer"]) {
+        isLookUp = lookUps.contains { request.query[$0] != nil }
+    }
+
+    /// The value of ``field``.
+    var json: JSONValue? { ids.withLock { $0.isEmpty ? nil : JSONValue.list($0.sorted().map(JSONValue.text)) } }
+
+    func add(_ id: String) throws {
+        guard !isLookUp else { throw CallError.notExecuted(.unreadable) }
+        ids.withLock { _ = $0.insert(id) }
+    }
+
+    /// Returns nil for an unreadable item, and notes its id.
+    func read<Item>(_ id: String, _ body: () async throws -> Item?) async throws -> Item? {
+        do { return try await body() } catch CallError.notExecuted(.unreadable) { try add(id) }
+        return nil
+    }
+}
