@@ -24,10 +24,18 @@ public struct BackupReader: Sendable {
     private typealias Part = (records: [BackupRecord], rest: BackupPlace.Rest?)
 
     private let system: TandemSystem
+    private let unreadable: @Sendable (String) throws -> Void
     private var node: ClusterNode { system.node }
     private var store: KeyStore { KeyStore(system) }
 
-    public init(_ system: TandemSystem) { self.system = system }
+    /// - Parameter unreadable: gets the id of each entity that no replica can read. Unless it throws, that is left out.
+    public init(
+        _ system: TandemSystem,
+        unreadable: @escaping @Sendable (String) throws -> Void = { _ in throw CallError.notExecuted(.unreadable) }
+    ) {
+        self.system = system
+        self.unreadable = unreadable
+    }
 
     /// Returns the records after a position, and the position of the next page, which is nil after the last page.
     /// - Throws: ``CallError`` if a shard does not reply.
@@ -37,7 +45,7 @@ public struct BackupReader: Sendable {
                 if place.part == .customers {
                     try await journey(of: CustomerID(place.after), before: rest)
                 } else {
-                    try await conversation(ConversationID(place.after), before: rest)
+                    try await readable(place.after) { try await conversation(ConversationID($0), before: rest) }
                 }
             return (part.records, BackupPlace(place.part, after: place.after, rest: part.rest))
         }
@@ -124,7 +132,8 @@ public struct BackupReader: Sendable {
         var (records, size): ([BackupRecord], Int) = ([], 0)
         for start in stride(from: 0, to: keys.count, by: Self.concurrentReads) {
             let group = Array(keys[start..<min(start + Self.concurrentReads, keys.count)])
-            for (key, (found, rest)) in zip(group, try await each(group, read)) {
+            let parts = try await each(group) { try await readable($0, read) }
+            for (key, (found, rest)) in zip(group, parts) {
                 records += found
                 size += found.reduce(0) { $0 + $1.content.count }
                 if rest != nil || size > Self.bytesPerPage {
@@ -133,6 +142,11 @@ public struct BackupReader: Sendable {
             }
         }
         return (records, keys.last.map { BackupPlace(place.part, after: $0) })
+    }
+
+    private func readable(_ key: String, _ read: (String) async throws -> Part) async throws -> Part {
+        do { return try await read(key) } catch CallError.notExecuted(.unreadable) { try unreadable(key) }
+        return ([], nil)
     }
 
     private func each<Key: Sendable, Result: Sendable>(
@@ -235,8 +249,12 @@ public struct BackupReader: Sendable {
     private func owner(of conversation: ConversationState) async throws -> Owner? {
         guard !conversation.isErased else { return nil }
         // If the linked customer does not exist, it was lost with its shard.
-        if let id = conversation.work?.verifiedCustomer, let keys = try await store.sealingKeys(of: id) {
-            return (.customer(id), keys)
+        do {
+            if let id = conversation.work?.verifiedCustomer, let keys = try await store.sealingKeys(of: id) {
+                return (.customer(id), keys)
+            }
+        } catch CallError.notExecuted(.unreadable) {
+            // The customer's erasure also deletes the conversation's own key.
         }
         return (.conversation(conversation.id), try await store.sealingKeys(of: conversation.id))
     }

@@ -29,6 +29,13 @@ import Testing
         #expect(expired(of: [-9_000, 1, 25, 49]) == [49])
     }
 
+    @Test func `the last backup that has an unreadable entity is needed until the entity is readable again`() {
+        func age(_ entry: BackupFolder.Entry) -> Double { now.timeIntervalSince(entry.time) / 3_600 }
+        let gaps: [Double: Set<String>] = [2: ["a", "b"], 3: ["a"], 4: ["a"]]
+        #expect(folder(hoursAgo: [2, 3, 4, 5, 6]).lastCopies { gaps[age($0)] ?? [] }.map(age) == [3, 5])
+        #expect(folder(hoursAgo: [1, 2, 3, 4, 5]).lastCopies { gaps[age($0)] ?? [] }.isEmpty)
+    }
+
     private func expired(of ages: [Double], everyHours: Int = 24) -> [Double] {
         let entries = folder(hoursAgo: ages).expired(keepDays: 2, everyHours: everyHours)
         return entries.map { now.timeIntervalSince($0.time) / 3_600 }

@@ -38,14 +38,17 @@ struct BackupCreate: AsyncParsableCommand {
             "\(file) has \(written.records) records, and \(keys) the keys of \(holders) customers and anonymous conversations. "
                 + "Keep them apart, and leave no other file of keys."
         )
+        let gaps = try BackupGaps(beside: file).warning(for: file)
         if written.hasApplications {
             let warning = encryption.identity == nil ? " It is not encrypted." : ""
             Console.say("\(file)\(ApplicationBackup.suffix) has the database and files.\(warning)")
             // The backup is complete even if the server, such as an older release, does not record it.
-            try? await BackupResult(name: BackupResult.manual, newest: (file, time)).record(with: writer.client)
+            try? await BackupResult(name: BackupResult.manual, newest: (file, time), error: gaps).record(
+                with: writer.client)
         } else if !clusterOnly {
             Console.complain("The server is a node. To include the database and files, use the applications' address.")
         }
+        if let gaps { throw CommandFailure(.failed, gaps) }
     }
 }
 

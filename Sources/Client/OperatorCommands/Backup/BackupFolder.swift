@@ -53,6 +53,17 @@ package struct BackupFolder {
         return entries.filter { $0.time < cutoff && $0 != newest }
     }
 
+    /// Returns the last backup before each gap of the newest one. It may have the only copy of that entity.
+    package func lastCopies(gaps: (Entry) throws -> Set<String>) rethrows -> [Entry] {
+        guard let newest else { return [] }
+        var missing = try gaps(newest)
+        return try entries.reversed().drop { $0 != newest }.filter { entry in
+            let before = missing.count
+            missing.formIntersection(try gaps(entry))
+            return missing.count < before
+        }
+    }
+
     /// Returns the newest backup of a folder, and any other path as it is.
     static func resolve(_ path: String) throws -> String {
         guard let folder = try? BackupFolder(path) else { return path }

@@ -32,6 +32,7 @@ struct BackupRestore: AsyncParsableCommand {
         let file = try BackupFolder.resolve(file)
         let identity = encryption.identity
         let backup = try await VerifiedBackup(file, keys: keys, identity: identity, clusterOnly: clusterOnly)
+        if let gaps = try BackupGaps(beside: file).warning(for: file) { Console.complain("Warning: \(gaps)") }
         try await requireCluster(at: backup.format)
         let part = try ApplicationBackup(beside: file, identity: identity, options)
         let applications = backup.manifest.map { ApplicationRestore(backup: part, manifest: $0) }

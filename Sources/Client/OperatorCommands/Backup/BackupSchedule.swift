@@ -76,9 +76,14 @@ struct BackupSchedule: AsyncParsableCommand {
         } else {
             Console.say("\(keyFile) is up to date. No backup is due.")
         }
-        for entry in try BackupFolder(folder).expired(keepDays: keepDays, everyHours: everyHours) {
+        let after = try BackupFolder(folder)
+        let needed = try after.lastCopies { try BackupGaps(beside: "\(folder)/\($0.name)").ids }
+        for entry in after.expired(keepDays: keepDays, everyHours: everyHours) where !needed.contains(entry) {
             try remove("\(folder)/\(entry.name)")
             Console.say("\(entry.name) has expired and is deleted.")
+        }
+        if let path = result.newest?.path, let gaps = try BackupGaps(beside: path).warning(for: path) {
+            throw CommandFailure(.failed, gaps)
         }
     }
 
@@ -86,6 +91,7 @@ struct BackupSchedule: AsyncParsableCommand {
     private func keep(_ draft: String, as path: String, _ written: BackupWriter.WrittenBackup) throws {
         let fallback = "\(folder)/missing-files.age"
         let isWhole = written.files.missing * 10 <= written.files.expected
+        try BackupGaps(beside: draft).write(beside: isWhole ? path : fallback)
         for suffix in [ApplicationBackup.suffix, ""] {
             try PrivateFile.move(draft + suffix, to: (isWhole ? path : fallback) + suffix)
         }
@@ -127,7 +133,8 @@ struct BackupSchedule: AsyncParsableCommand {
     }
 
     private func remove(_ backup: String) throws {
-        for path in [backup + ApplicationBackup.suffix, backup] where unlink(path) != 0 && errno != ENOENT {
+        for path in [backup + ApplicationBackup.suffix, backup, backup + BackupGaps.suffix]
+        where unlink(path) != 0 && errno != ENOENT {
             throw CommandFailure(.failed, "cannot delete \(path): \(String(cString: strerror(errno)))")
         }
     }

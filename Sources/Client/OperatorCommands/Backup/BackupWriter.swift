@@ -1,6 +1,7 @@
 import APIClient
 import Foundation
 import JSONDocuments
+import Primitives
 
 /// Reads backups and keys from a server, and writes their files.
 struct BackupWriter {
@@ -60,18 +61,25 @@ struct BackupWriter {
         let header = try header(of: first)
         if kind == .keys { try expectKeys(path, of: header.cluster) }
         var file = try BackupFile.Writer(path, kind, header: header, identity: identity)
+        var gaps = BackupGaps()
+        // Below that format, a node may be of a release without the parameter.
+        let skips = kind == .records && header.format >= FormatVersion.v25.rawValue
         do {
             while true {
+                gaps.ids.formUnion((page["unreadable"]?.list ?? []).map(\.shown))
                 for item in page["items"]?.list ?? [] { try file.write(item) }
                 guard let cursor = page["nextCursor"]?.shown else { break }
-                page = try await self.page(of: list, after: cursor)
+                page = try await self.page(of: list, after: cursor, skipsUnreadable: skips)
                 guard BackupHeader(fields: page)?.format == header.format else {
                     throw CommandFailure(.failed, "The version floor rose during the backup. Run the command again.")
                 }
             }
             let count = file.count
             for record in try await appendix(first) { try file.write(record) }
+            // In this order, a crash cannot leave a backup with gaps that looks whole.
+            if !gaps.ids.isEmpty { try gaps.write(beside: path) }
             try file.finish()
+            if gaps.ids.isEmpty { try gaps.write(beside: path) }
             return (count, first)
         } catch {
             file.discard()
@@ -128,8 +136,9 @@ struct BackupWriter {
         )
     }
 
-    private func page(of list: String, after cursor: String?) async throws -> JSONValue {
-        let query = cursor.map { "?cursor=\(ApplyRun.escaped($0))" } ?? ""
+    private func page(of list: String, after cursor: String?, skipsUnreadable: Bool = false) async throws -> JSONValue {
+        let query =
+            cursor.map { "?cursor=\(ApplyRun.escaped($0))\(skipsUnreadable ? "&skipUnreadable=true" : "")" } ?? ""
         let answer: APIResponse
         do {
             answer = try await client.send("GET", "/api/v1/cluster/\(list)\(query)", repeatedBy: ContinuousClock())

@@ -58,6 +58,7 @@ struct BackupVerify: AsyncParsableCommand {
     func run() async throws {
         let file = try BackupFolder.resolve(file)
         let backup = try await VerifiedBackup(file, keys: keys, identity: encryption.identity)
+        if let gaps = try BackupGaps(beside: file).warning(for: file) { throw CommandFailure(.failed, gaps) }
         let rest = backup.manifest?["time"].map { "and the database and files as of \($0.shown)" }
         Console.say("\(file) is complete: \(backup.records) records, \(rest ?? "but no database or files").")
         Console.say(backup.digests.coverage)

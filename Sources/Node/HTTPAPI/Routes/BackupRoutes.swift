@@ -15,11 +15,16 @@ enum BackupRoutes {
     static let routes: [Route] = [
         Route(
             method: "GET", template: path, summary: "Read the next page of a backup", roles: [.admin],
-            query: [places.parameter],
+            query: [
+                places.parameter,
+                .init(
+                    name: "skipUnreadable", schema: .choice(["true", "false"]),
+                    note: "Leaves out and names damaged entities, instead of failing."),
+            ],
             answers: [
                 .init(
                     status: 200, note: "A page, which can be empty. The last page has no nextCursor.",
-                    schema: .backup("BackupRecordPage", .backupRecord))
+                    schema: .backup("BackupRecordPage", .backupRecord, UnreadableItems.field))
             ], handler: read),
         Route(
             method: "GET", template: "\(path)/keys", summary: "Read the next page of a backup's decryption keys",
@@ -60,11 +65,14 @@ enum BackupRoutes {
             try await services.auditAttempt("backup", "read", by: request)
             services.logger.notice("a backup is read", metadata: ["tandem.by": "\(request.principal.subject)"])
         }
-        let (records, next) = try await BackupReader(services.system).page(after: place ?? .start)
+        let unreadable = UnreadableItems(isStrict: request.query["skipUnreadable"] != "true")
+        let reader = BackupReader(services.system) { try unreadable.add($0) }
+        let (records, next) = try await reader.page(after: place ?? .start)
         // Read after the records, since the version floor may have risen meanwhile.
         let format = services.node.format
         let items = records.map { view($0, format) }
-        return try await page(items, format, next.map { PositionCursor.text($0.encoded) }, services)
+        return try await page(
+            items, format, next.map { PositionCursor.text($0.encoded) }, unreadable: unreadable.json, services)
     }
 
     private static func readKeys(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
@@ -96,7 +104,7 @@ enum BackupRoutes {
 
     private static func page(
         _ items: [JSONValue], _ format: FormatVersion, _ next: String?, lastErasure: UInt64? = nil,
-        _ services: APIServices
+        unreadable: JSONValue? = nil, _ services: APIServices
     ) async throws -> APIAnswer {
         let (origin, store) = (try await services.centre().origin, try await KeyStore(services.system).origin())
         return APIAnswer(
@@ -104,7 +112,7 @@ enum BackupRoutes {
             .fields([
                 "cluster": .text(origin == 0 ? "" : "\(origin)-\(store)"), "items": .list(items),
                 "format": .integer(Int64(format.rawValue)),
-                "nextCursor": next.map { .text($0) }, "asOf": .time(services.now),
+                "nextCursor": next.map { .text($0) }, "asOf": .time(services.now), "unreadable": unreadable,
                 "lastErasure": lastErasure.map { .integer(Int64(clamping: $0)) },
             ]))
     }

@@ -8,19 +8,22 @@ final class UnreadableItems: Sendable {
         "unreadable", .list(.text(1...512)), "The ids that are left out because their stored data is damaged.")
 
     private let ids = Mutex<Set<String>>([])
-    private let isLookUp: Bool
+    private let isStrict: Bool
+
+    /// - Parameter isStrict: whether an unreadable item fails the request instead.
+    init(isStrict: Bool) { self.isStrict = isStrict }
 
     /// - Parameter lookUps: the query parameters with which a request fails instead. Their callers conclude from an
     ///   absent item that it does not exist.
-    init(_ request: APIRequest, failingWith lookUps: [String] = ["externalId", "customer"]) {
-        isLookUp = lookUps.contains { request.query[$0] != nil }
+    convenience init(_ request: APIRequest, failingWith lookUps: [String] = ["externalId", "customer"]) {
+        self.init(isStrict: lookUps.contains { request.query[$0] != nil })
     }
 
     /// The value of ``field``.
     var json: JSONValue? { ids.withLock { $0.isEmpty ? nil : JSONValue.list($0.sorted().map(JSONValue.text)) } }
 
     func add(_ id: String) throws {
-        guard !isLookUp else { throw CallError.notExecuted(.unreadable) }
+        guard !isStrict else { throw CallError.notExecuted(.unreadable) }
         ids.withLock { _ = $0.insert(id) }
     }
 
