@@ -155,6 +155,7 @@ public final class ConfigurationCache: Sendable {
         let count = node.settings.map.shardCount
         let entities = changes.compactMap(\.what.placedEntity)
         node.addToDirectory(entities.compactMap { id in centre.shard(of: id, among: count).map { (id, $0) } })
+        if !centre.placementGroups.isEmpty { node.allowGroups() }
     }
 
     private func configureChanged(_ before: CentreState, _ after: CentreState, where concerns: (EntityID) -> Bool) {

@@ -159,4 +159,35 @@ import Testing
         #expect(pair.taken().isEmpty)
         #expect(pair.cluster.committed(pair.source)?.recovered.contains(UInt64(pair.home.number)) == true)
     }
+
+    @Test func `groups wait until the ids that were used below format 25 are pinned`() {
+        let (locator, n1) = (Locator(), NodeID("n1"))
+        #expect(TestCluster(nodes: 1) { $0.locator = locator }.node(n1).directory.groupAgents > 0)
+        let cluster = TestCluster(nodes: 1, format: .v24) { $0.locator = locator }
+        let used = cluster.counter(on: n1)
+        cluster.call(.add(1), used)
+        cluster.log(n1).isImmediate = false
+        cluster.node(n1).adopt(floor: FormatVersion.v25.floor)
+        #expect(cluster.node(n1).directory.groupAgents == 0)
+        cluster.settleAfterLosses()
+        #expect(cluster.node(n1).directory.groupAgents == 0)
+        cluster.log(n1).isImmediate = true
+        cluster.log(n1).commitAll()
+        cluster.settleAfterLosses()
+        #expect(cluster.node(n1).directory.groupAgents > 0)
+        #expect(locator.pinned.withLock { $0[used] } == cluster.map.shard(of: used))
+    }
+
+    @Test func `the target of a message that is in flight when the floor rises is pinned`() {
+        let (locator, n1, n2) = (Locator(), NodeID("n1"), NodeID("n2"))
+        let cluster = TestCluster(nodes: 2, format: .v24) { $0.locator = locator }
+        let target = cluster.counter(on: n2)
+        cluster.cutOff(n2)
+        cluster.call(.passOn(to: target.key, [1]), cluster.counter(on: n1))
+        for node in [n1, n2] { cluster.node(node).adopt(floor: FormatVersion.v25.floor) }
+        cluster.settleAfterLosses()
+        cluster.heal(n2)
+        cluster.settleAfterLosses()
+        #expect(locator.pinned.withLock { $0[target] } == cluster.map.shard(of: target))
+    }
 }

@@ -103,6 +103,7 @@ extension ClusterNode {
         case .directoryEntry(let entity):
             if let shard = directory[entity] { writer.write(shard.number) }
             respond(writer.bytes)
+        case .pinUsedIDs(let shard): pinUsedIDs(of: shard) { respond(Self.flag($0)) }
         case .map(let epoch):
             let map = map
             writer.write(map.epoch > epoch ? map : nil)
@@ -116,7 +117,7 @@ extension ClusterNode {
         }
     }
 
-    private static func flag(_ flag: Bool) -> [UInt8] {
+    static func flag(_ flag: Bool) -> [UInt8] {
         var writer = ByteWriter()
         writer.write(flag)
         return writer.bytes

@@ -178,8 +178,9 @@ extension ClusterNode {
     func placed(_ change: Placing) {
         adopt(floor: change.map.floor)
         let wasFounding = awaitsFounding
+        if wasFounding, change.map.floor >= FormatVersion.v25.floor { allowGroups() }
         currentMap.withLock { $0 = change.map }
-        updateDirectory(from: change.map)
+        updateDirectory()
         if wasFounding { logAnnouncedEpochs(of: shardsInOrder) }
         for group in change.closed {
             shard(group)?.enter { $0.close() }

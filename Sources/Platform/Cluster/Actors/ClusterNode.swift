@@ -155,7 +155,8 @@ public final class ClusterNode: Sendable {
     /// Opens the shards that this node hosts. Call it once, before the transport delivers frames.
     public func start(transport: any Transport) {
         adopt(floor: settings.map.floor)
-        updateDirectory(from: settings.map)
+        if settings.map.epoch == 1, settings.map.floor >= FormatVersion.v25.floor { allowGroups() }
+        updateDirectory()
         port.open(transport)
         open(settings.map.groups(on: id))
         world.log.start(
@@ -213,6 +214,7 @@ public final class ClusterNode: Sendable {
             for shard in shardsInOrder { shard.enter { $0.input { $0.tick(at: $1) } } }
             checkSoftMessages()
             repairArchives()
+            pinEarlierIDs()
             checkFounding()
             scheduleTick()
         }

@@ -163,6 +163,8 @@ actor Shard {
 
     var hasCommittedDetours: Bool { core?.hasCommittedDetours ?? false }
 
+    var usedIDs: [ShardID: [EntityID]]? { core?.usedIDs }
+
     var history: ShardHistory { core?.state.history ?? ShardHistory() }
 
     /// The entities that this replica has recently failed to load as the leader.

@@ -39,6 +39,8 @@ enum NodeRequest: WireValue, Equatable {
     case softReceipt(Range<UInt64>, sender: NodeID)
     /// The number of the entity's shard, or no bytes if the node's directory lacks it. Format 25.
     case directoryEntry(EntityID)
+    /// Pins the queues and agents that a shard has used. The reply is a flag: whether that is complete. Format 25.
+    case pinUsedIDs(ShardID)
 
     func encode(into writer: inout ByteWriter) {
         switch self {
@@ -103,6 +105,10 @@ enum NodeRequest: WireValue, Equatable {
             writer.require(.v25)
             writer.write(UInt8(41))
             writer.write(entity)
+        case .pinUsedIDs(let shard):
+            writer.require(.v25)
+            writer.write(UInt8(42))
+            writer.write(shard.number)
         }
     }
 
@@ -134,6 +140,7 @@ enum NodeRequest: WireValue, Equatable {
             let (first, end) = (try reader.read(UInt64.self), try reader.read(UInt64.self))
             self = .softReceipt(first..<max(first, end), sender: NodeID(try reader.readString()))
         case 41: self = .directoryEntry(try reader.read())
+        case 42: self = .pinUsedIDs(ShardID(try reader.read(UInt32.self)))
         case let tag: throw .unknownTag("question to a node", Int(tag))
         }
     }

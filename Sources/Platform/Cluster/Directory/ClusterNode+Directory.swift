@@ -1,4 +1,5 @@
 public import Primitives
+internal import Synchronization
 
 /// Finds the shard of an entity (docs/decisions/0078-placement-groups.md).
 extension ClusterNode {
@@ -34,12 +35,14 @@ extension ClusterNode {
 
     public func markDirectoryLoaded() { sharedDirectory.change { $0.isLoaded = true } }
 
-    /// Derives the inputs for new placements from a shard map.
-    func updateDirectory(from map: ShardMap) {
-        // A forced recovery of the configuration alone would lose the placements of entities that still exist.
-        let mayPlace = settings.locator != nil && (map.members.count == 1 || map.replicationFactor > 1)
+    /// Derives the inputs for new placements from the shard map.
+    func updateDirectory() {
         sharedDirectory.change {
-            $0.groupAgents = mayPlace ? settings.groupAgents : 0
+            let map = self.map
+            // A forced recovery of the configuration alone would lose the placements of entities that still exist.
+            let mayPlace = settings.locator != nil && (map.members.count == 1 || map.replicationFactor > 1)
+            let isAllowed = sharedDirectory.allowsGroups.load(ordering: .sequentiallyConsistent)
+            $0.groupAgents = mayPlace && isAllowed ? settings.groupAgents : 0
             $0.leaders = map.shards.map { map.preferredLeader(of: $0) }
         }
     }

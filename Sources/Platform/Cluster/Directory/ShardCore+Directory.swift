@@ -59,8 +59,24 @@ extension ShardCore {
         guard isLeading, usesDirectory, local.registration == .due || local.registration == .failed && isTurnToSweep
         else { return }
         local.registration = .sent
-        let entities = cells.compactMap { $0.key.kind.isPlaceable && $0.value.isCommitted ? $0.key : nil }
-        if !entities.isEmpty { effects.append(.register(entities.sorted())) }
+        let entities = placeableResidents
+        if !entities.isEmpty { effects.append(.register(entities)) }
+    }
+
+    /// The queues and agents that have state here, and the unlocated ones to which messages have left, by shard. It is
+    /// nil while the log can still get records that address them by hash.
+    var usedIDs: [ShardID: [EntityID]]? {
+        guard state.format >= .v25 else { return nil }
+        var used = state.streams.outboxes.mapValues { outbox in
+            Set(outbox.messages.map(\.target)).filter { $0.kind.isPlaceable && directory[$0] == nil }.sorted()
+        }
+        // The stream to this shard locates each target before it delivers.
+        used[settings.id] = placeableResidents
+        return used.filter { !$0.value.isEmpty }
+    }
+
+    private var placeableResidents: [EntityID] {
+        cells.compactMap { $0.key.kind.isPlaceable && $0.value.isCommitted ? $0.key : nil }.sorted()
     }
 
     /// Keeps a target that cannot be located from blocking the others. One record takes the whole stream and adds it

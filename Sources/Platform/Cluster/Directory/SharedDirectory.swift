@@ -5,6 +5,9 @@ internal import Synchronization
 final class SharedDirectory: Sendable {
     private let directory = Mutex(EntityDirectory())
     private let changes = Atomic<Int>(0)
+    let allowsGroups = Atomic(false)
+    /// The progress of ``ClusterNode/pinEarlierIDs()``; nil while a request is in flight.
+    let nextPinningStep = Mutex<UInt32?>(0)
 
     var current: EntityDirectory { directory.withLock { $0 } }
 
