@@ -36,6 +36,7 @@ package final class EventFeed: Sendable {
     package let items: AsyncStream<Item>
     private let source: AsyncStream<Item>.Continuation
     private let state = Mutex(State())
+    private let hasFinished = Atomic(false)
     private let concerns: @Sendable (Notice) -> Bool
     private let close: @Sendable () -> Void
 
@@ -138,10 +139,15 @@ package final class EventFeed: Sendable {
     }
 
     /// Ends the stream after the buffered items.
-    package func finish() { source.finish() }
+    package func finish() {
+        hasFinished.store(true, ordering: .relaxed)
+        source.finish()
+    }
+
+    var isFinished: Bool { hasFinished.load(ordering: .relaxed) }
 
     private func cutOff() {
-        source.finish()
+        finish()
         close()
     }
 }

@@ -15,6 +15,7 @@ final class EventFeeds: Sendable {
         var isStopped = false
     }
 
+    let replays = ReplayTurns()
     private let state = Mutex(State())
 
     /// Registers a feed and returns its number; nil if there are too many, or the node is stopping.

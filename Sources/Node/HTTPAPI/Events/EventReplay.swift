@@ -19,11 +19,12 @@ struct EventReplay: Sendable {
         guard services.node.format >= .v24 else { return false }
         for (shard, last) in end.places.sorted(by: { $0.key < $1.key }) {
             while events.position.isBehind(end, in: shard) {
-                guard let place = events.position.places[shard], place.epoch == last.epoch,
-                    let batches = await services.node.feedBatches(
-                        of: shard, after: place, about: events.filter.entities,
-                        notBefore: services.now + Self.window * -1)
-                else { return false }
+                guard let place = events.position.places[shard], place.epoch == last.epoch else { return false }
+                let (entities, oldest) = (events.filter.entities, services.now + Self.window * -1)
+                let batches = await services.feeds.replays.run {
+                    await services.node.feedBatches(of: shard, after: place, about: entities, notBefore: oldest)
+                }
+                guard let batches else { return false }
                 for batch in batches {
                     // Later batches arrive live, with the offers that the feed does not store.
                     let bounded =
@@ -33,7 +34,7 @@ struct EventReplay: Sendable {
                 }
                 // A long replay still sends heartbeats. Their ids save its progress.
                 if feed.tookHeartbeat() { try await out.write(events.heartbeat) }
-                if services.feeds.isStopped { throw CancellationError() }
+                if feed.isFinished || services.feeds.isStopped { throw CancellationError() }
             }
         }
         return true
