@@ -46,6 +46,20 @@ import Testing
 
     private func position(_ cluster: TestCluster) -> EventPosition { cluster.node(n1).events.position(of: nil) }
 
+    @Test func `a quiet shard leaves its older events to the feed`() {
+        let cluster = TestCluster(nodes: 1, shardCount: 1, snapshotStorage: DiskSnapshotStorage())
+        let counter = cluster.counter(on: n1)
+        let positions = (0..<300).map { number in
+            cluster.call(.add(UInt64(number)), counter)
+            return position(cluster)
+        }
+        cluster.settleAfterLosses()
+        #expect(read(cluster, after: positions[0]).0.numbers() == Array(1..<300))
+        for _ in 0..<4 { cluster.settleAfterLosses() }
+        #expect(read(cluster, after: positions[0]).0.resets.count == 1)
+        #expect(read(cluster, after: positions[99]).0.numbers() == Array(100..<300))
+    }
+
     @Test func `a reader gets what is committed from now on, in order`() {
         let cluster = TestCluster(nodes: 1)
         let counter = cluster.counter(on: n1)

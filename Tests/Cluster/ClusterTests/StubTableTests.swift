@@ -93,4 +93,15 @@ import Testing
             #expect(decoded.entities(endedBefore: .distantFuture, limit: 9).allSatisfy { decoded[$0] != nil })
         }
     }
+
+    @Test func `a table that has stopped growing shrinks to its size after a restart`() throws {
+        var table = StubTable()
+        let ids = (10_000..<12_000).map { EntityID(.conversation, "\($0)") }
+        for id in ids { table.insert(try #require(stub(id, keySize: 63))) }
+        let (bytes, grown) = (table.encoded, table.allocatedBytes)
+        for _ in 0..<30 { table.repack() }
+        let restarted = try StubTable(decoding: bytes).allocatedBytes
+        #expect(table.allocatedBytes < grown && table.allocatedBytes <= restarted + restarted / 100)
+        #expect(table.encoded == bytes && ids.allSatisfy { table[$0] != nil })
+    }
 }

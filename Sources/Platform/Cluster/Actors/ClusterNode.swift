@@ -215,6 +215,7 @@ public final class ClusterNode: Sendable {
             checkSoftMessages()
             repairArchives()
             pinEarlierIDs()
+            if format >= .v25, world.snapshotStorage != nil { events.shrinkQuietHistories() }
             checkFounding()
             scheduleTick()
         }

@@ -10,6 +10,9 @@ public final class EventHub: Sendable {
     public static let historyLimit = 4_096
     /// The bytes of events retained for each shard, whatever their number. A single batch may exceed it.
     public static let historyBytes = 1 << 20
+    /// The history of a shard that has published nothing for one or two periods of `quietTicks`.
+    static let quietHistory = (batches: 256, bytes: 64 << 10)
+    private static let quietTicks: UInt32 = 80
     /// The number of batches sent to a node that has no position in a shard, as after a restart. Sending the whole
     /// history would occupy both nodes for seconds. An older position gets a reset on that node.
     public static let firstFeed = 512
@@ -39,6 +42,7 @@ public final class EventHub: Sendable {
         var fed: [NodeID] = []
         var gaps: [ShardID: Gap] = [:]
         var readers = EventReaders()
+        var tick: UInt32 = 0
 
         /// Returns the histories of these shards, or of all shards, in shard order.
         func lines(of shards: Set<ShardID>?) -> [(ShardID, ShardEvents)] {
@@ -303,6 +307,16 @@ public final class EventHub: Sendable {
         return batches.map { batch in
             position.advance(to: batch)
             return .batch(batch, position)
+        }
+    }
+
+    /// Shortens the histories of quiet shards, which take turns. Call it at every tick, if the feed has their events.
+    func shrinkQuietHistories() {
+        state.withLock { state in
+            state.tick = (state.tick + 1) % Self.quietTicks
+            for shard in state.lines.keys.filter({ $0.number % Self.quietTicks == state.tick }) {
+                state.lines[shard]?.shrinkIfQuiet()
+            }
         }
     }
 

@@ -23,6 +23,7 @@ struct ShardEvents {
     var dropped: UInt64 = 0
     private var history: ArraySlice<RetainedBatch> = []
     private var bytes = 0
+    private var lastChecked: UInt64 = 0
 
     init(epoch: UInt64 = 0, last: UInt64 = 0, dropped: UInt64 = 0) {
         self.epoch = epoch
@@ -49,12 +50,25 @@ struct ShardEvents {
         let kept = RetainedBatch(index: batch.index, notices: retained)
         history.append(kept)
         bytes += kept.notices.count
-        while history.count > EventHub.historyLimit || bytes > EventHub.historyBytes && history.count > 1 {
-            let oldest = history.removeFirst()
+        trim(to: EventHub.historyLimit, bytes: EventHub.historyBytes)
+        return true
+    }
+
+    /// Frees all but the newest batches if none was added since the last call.
+    mutating func shrinkIfQuiet() {
+        guard exchange(&lastChecked, with: last) == last else { return }
+        trim(to: EventHub.quietHistory.batches, bytes: EventHub.quietHistory.bytes)
+        if history.startIndex > 0 { history = Array(history)[...] }
+    }
+
+    private mutating func trim(to count: Int, bytes limit: Int) {
+        while history.count > count || bytes > limit && history.count > 1 {
+            // A slice retains the elements that it has removed.
+            let oldest = exchange(&history[history.startIndex], with: RetainedBatch(index: 0, notices: []))
+            history.removeFirst()
             dropped = oldest.index
             bytes -= oldest.notices.count
         }
-        return true
     }
 }
 

@@ -5,7 +5,24 @@ package import Primitives
 package struct StubTable {
     /// These fit jemalloc's size classes of 14 and 12 KiB. A larger allocation takes an extra page.
     private static let pageBytes = 14_000
-    private static let decodedPageBytes = 12_000
+    private static let packedPageBytes = 12_000
+    /// The ticks without an insertion before pages are repacked, and the pages that one tick repacks.
+    private static let repacking = (quietTicks: 20, pages: 8)
+
+    /// Fills pages with sorted stubs.
+    private struct Packer {
+        private var pages: [StubPage] = []
+        private var open: [UInt8] = []
+
+        mutating func add(_ stub: Stub) {
+            open += stub.bytes
+            guard open.count > StubTable.packedPageBytes else { return }
+            pages.append(StubPage(open))
+            open.removeAll(keepingCapacity: true)
+        }
+
+        func finish() -> [StubPage] { open.isEmpty ? pages : pages + [StubPage(open)] }
+    }
 
     /// No page is empty.
     private var pages: [StubPage] = []
@@ -13,6 +30,9 @@ package struct StubTable {
     private(set) var idleCounts: [EntityKind: Int] = [:]
     /// The sum of the stubs' hashes.
     package private(set) var hash: UInt64 = 0
+    /// The insertions since the last repacking started, and the ticks since the newest one.
+    private var growth = (stubs: 0, quietTicks: 0)
+    private var nextToRepack: Int?
 
     package init() {}
 
@@ -36,6 +56,7 @@ package struct StubTable {
             pages.replaceSubrange(index...index, with: pages[index].halves())
         }
         count += 1
+        growth = (growth.stubs + 1, 0)
         if stub.isIdle { idleCounts[stub.kind, default: 0] += 1 }
         hash &+= Self.hash(of: stub)
     }
@@ -50,6 +71,25 @@ package struct StubTable {
         if stub.isIdle { idleCounts[stub.kind, default: 0] -= 1 }
         hash &-= Self.hash(of: stub)
         return stub
+    }
+
+    /// Repacks a few pages after the table has grown. Call it at every tick.
+    ///
+    /// Pages that have grown and split have all sizes, and leave parts of the allocator's blocks unused.
+    package mutating func repack() {
+        growth.quietTicks += 1
+        if nextToRepack == nil, growth.quietTicks > Self.repacking.quietTicks, growth.stubs > count / 32 {
+            growth.stubs = 0
+            nextToRepack = 0
+        }
+        guard let first = nextToRepack.take(), first + 1 < pages.count else { return }
+        let range = first..<min(first + Self.repacking.pages, pages.count)
+        var packer = Packer()
+        for page in pages[range] { for stub in page.stubs() { packer.add(stub) } }
+        let packed = packer.finish()
+        // The last new page is not full yet.
+        if range.upperBound < pages.count { nextToRepack = first + packed.count - 1 }
+        pages.replaceSubrange(range, with: packed)
     }
 
     /// Returns the first matching entities that follow `after` and are of its kind.
@@ -161,17 +201,15 @@ extension StubTable: WireValue {
 
     package init(from reader: inout ByteReader) throws(WireError) {
         count = try reader.readCount()
-        var (packed, previous) = ([UInt8](), ArraySlice<UInt8>())
+        var (packer, previous) = (Packer(), ArraySlice<UInt8>())
         for position in 0..<count {
             let stub = try Stub(from: &reader)
             guard previous.lexicographicallyPrecedes(stub.name) else { throw .unknownTag("place of a stub", position) }
             previous = stub.name
             if stub.isIdle { idleCounts[stub.kind, default: 0] += 1 }
             hash &+= Self.hash(of: stub)
-            packed += stub.bytes
-            guard packed.count > Self.decodedPageBytes || position == count - 1 else { continue }
-            pages.append(StubPage(packed))
-            packed.removeAll(keepingCapacity: true)
+            packer.add(stub)
         }
+        pages = packer.finish()
     }
 }

@@ -117,6 +117,7 @@ extension ShardCore {
         publishBacklog(at: clock)
         expireFeed(at: clock)
         tickHistory(at: clock)
+        state.history.stubs.repack()
         if isTurnToSweep { passivateIdleEntities() }
         guard ticks % Self.ticksBeforePassivation == 0 else { return }
         // The next record drops acknowledged messages and expired archive parts. If none is pending, append an empty
