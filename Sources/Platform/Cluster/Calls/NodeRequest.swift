@@ -42,7 +42,19 @@ enum NodeRequest: WireValue, Equatable {
     /// Pins the queues and agents that a shard has used. The reply is a flag: whether that is complete. Format 25.
     case pinUsedIDs(ShardID)
 
+    private var firstFormat: FormatVersion {
+        switch self {
+        case .shards, .transfer, .map, .figures, .archived, .archiveFile, .purge, .settled, .progress,
+            .archivedByLeader:
+            .v23
+        case .feedHeads, .feed: .v24
+        case .historyEntry(_, _, let isIdle): isIdle ? .v25 : .v24
+        case .heldMessages, .salvage, .softReceipt, .directoryEntry, .pinUsedIDs: .v25
+        }
+    }
+
     func encode(into writer: inout ByteWriter) {
+        writer.require(firstFormat)
         switch self {
         case .shards: writer.write(UInt8(1))
         case .transfer(let shard, let successor):
@@ -73,40 +85,31 @@ enum NodeRequest: WireValue, Equatable {
         case .archivedByLeader(let page):
             writer.write(UInt8(16))
             writer.write(page)
-        case .feedHeads:
-            writer.require(.v24)
-            writer.write(UInt8(30))
+        case .feedHeads: writer.write(UInt8(30))
         case .feed(let query):
-            writer.require(.v24)
             writer.write(UInt8(31))
             writer.write(query)
         case .historyEntry(let shard, let entry, let isIdle):
-            writer.require(isIdle ? .v25 : .v24)
             writer.write(UInt8(isIdle ? 33 : 32))
             writer.write(shard.number)
             writer.write(entry)
         case .heldMessages(let method, let tag):
-            writer.require(.v25)
             writer.write(UInt8(34))
             writer.write(method)
             writer.write(tag)
         case .salvage(let shard, let part, let entries):
-            writer.require(.v25)
             writer.write(UInt8(35))
             writer.write(shard.number)
             for number in [part, entries.lowerBound, entries.upperBound] { writer.write(number) }
         case .softReceipt(let numbers, let sender):
-            writer.require(.v25)
             writer.write(UInt8(40))
             writer.write(numbers.lowerBound)
             writer.write(numbers.upperBound)
             writer.write(sender.name)
         case .directoryEntry(let entity):
-            writer.require(.v25)
             writer.write(UInt8(41))
             writer.write(entity)
         case .pinUsedIDs(let shard):
-            writer.require(.v25)
             writer.write(UInt8(42))
             writer.write(shard.number)
         }
