@@ -1,5 +1,6 @@
 """Records the layouts of released formats, and reports declarations that no longer match them."""
 
+import re
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -80,6 +81,9 @@ def layouts_at(format_number: int, types: list[WireType], constants: dict[str, i
 
 def describe(item: Field, record: Record, constants: dict[str, int]) -> str:
     text = f"{item.name} {item.type}"
+    # A box has the encoding of its value, so `boxedWork: Boxed<T>` has the layout of `work: T`.
+    if boxed := re.fullmatch(r"boxed(\w)(\w*) Boxed<(.+)>", text):
+        text = f"{boxed[1].lower()}{boxed[2]} {boxed[3]}"
     if item.style:
         text += f" as {item.style}"
     if item.limit:

@@ -3,7 +3,7 @@ public import Primitives
 /// A conversation as its own log has it. Only the queue knows the state of the live ticket.
 public struct ConversationView: Sendable, Equatable, WireValue {  // wire: since=23
     public var id: ConversationID
-    public var work: NewConversation
+    var boxedWork: Boxed<NewConversation>
     public var created: Instant
     /// When the current or last interaction began. A thread has several.
     public var began: Instant
@@ -29,6 +29,11 @@ public struct ConversationView: Sendable, Equatable, WireValue {  // wire: since
     /// Nil if there are no messages, or they were erased.
     public var transcript: Transcript?
 
+    public var work: NewConversation {
+        _read { yield boxedWork.wrappedValue }
+        _modify { yield &boxedWork.wrappedValue }
+    }
+
     /// Nil without a consult; true once the consulted agent is connected.
     public var consultTalks: Bool? { participants.first { $0.role == .consult }.map(\.talks) }
 
@@ -41,7 +46,7 @@ public struct ConversationView: Sendable, Equatable, WireValue {  // wire: since
     /// Creates the view of a conversation in which nothing has happened yet.
     package init(_ id: ConversationID, _ work: NewConversation, created: Instant) {
         self.id = id
-        self.work = work
+        boxedWork = Boxed(wrappedValue: work)
         self.created = created
         began = created
         waitingSince = created

@@ -6,7 +6,7 @@ public import Primitives
 extension ConversationView {
     public func encode(into writer: inout ByteWriter) {
         self.id.encode(into: &writer)
-        self.work.encode(into: &writer)
+        self.boxedWork.encode(into: &writer)
         writer.write(self.created)
         writer.write(self.began)
         writer.write(self.waitingSince)
@@ -26,7 +26,7 @@ extension ConversationView {
 
     public init(from reader: inout ByteReader) throws(WireError) {
         self.id = try reader.read()
-        self.work = try reader.read()
+        self.boxedWork = try reader.read()
         self.created = try reader.readInstant()
         self.began = try reader.readInstant()
         self.waitingSince = try reader.readInstant()
