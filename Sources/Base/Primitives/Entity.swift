@@ -50,7 +50,10 @@ public struct DecisionContext: Sendable {
     /// Only scenario replay sets this.
     public let hasInstantDelivery: Bool
     /// Encrypts confidential data before it is archived.
-    public let sealer: any Sealer
+    public var sealer: any Sealer { sharedSealer?.value ?? NoSealer() }
+    /// A reference, because the compiler does not move fields out of a struct that contains an existential. Every
+    /// decision would end with a copy of its entity's state.
+    private let sharedSealer: Shared<any Sealer>?
     /// The shard's format. A decision must not log or send an encoding that a later format introduced.
     public let format: FormatVersion
     /// The entity's shard, if that shard delivers the messages between its entities without waiting for a commit.
@@ -62,10 +65,10 @@ public struct DecisionContext: Sendable {
 
     public init(
         now: Instant, random: SeededRandom, shardCount: UInt32, planted: PlantedBug? = nil,
-        hasInstantDelivery: Bool = false, sealer: any Sealer = NoSealer(), format: FormatVersion = .newest
+        hasInstantDelivery: Bool = false, sealer: Shared<any Sealer>? = nil, format: FormatVersion = .newest
     ) {
         self.format = format
-        self.sealer = sealer
+        sharedSealer = sealer
         self.hasInstantDelivery = hasInstantDelivery
         self.now = now
         self.random = random
@@ -121,8 +124,11 @@ public struct Outgoing: Sendable, Equatable {
     }
 
     @inlinable public static func logged<Command: EntityCommand>(_ command: Command, to key: String) -> Outgoing {
-        Outgoing(
-            target: Command.target(key), delivery: .logged, method: Command.method, payload: command.encoded)
+        logged(command, toEntity: Command.target(key))
+    }
+
+    @inlinable public static func logged<Command: EntityCommand>(_ command: Command, toEntity id: EntityID) -> Self {
+        Outgoing(target: id, delivery: .logged, method: Command.method, payload: command.encoded)
     }
 
     @inlinable public static func confirmed<Command: EntityCommand>(_ command: Command, to key: String) -> Outgoing {
@@ -188,6 +194,9 @@ public struct Decision<E: Entity>: Sendable {
         self.outgoing = outgoing
         self.notices = notices
     }
+
+    /// Not inlined, because the compiler then copies the whole decision.
+    @inlinable @inline(never) mutating func adopt(_ state: consuming E) { after = state }
 }
 
 /// An entity as a value. It only decides commands and applies its own events.
@@ -275,6 +284,16 @@ extension Entity {
         } else {
             for event in decision.events { apply(event, at: context.now) }
         }
+        return decision
+    }
+
+    /// Implements ``decide(_:soft:in:)`` for an entity that implements ``decideInPlace(_:soft:in:)``.
+    @inlinable public func decideOnCopy(
+        _ command: Command, soft: inout Soft, in context: inout DecisionContext
+    ) -> Decision<Self> {
+        var state = self
+        var decision = state.decideInPlace(command, soft: &soft, in: &context)
+        if !decision.events.isEmpty { decision.adopt(consume state) }
         return decision
     }
 

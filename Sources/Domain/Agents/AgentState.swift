@@ -28,9 +28,9 @@ public struct AgentState: Entity, Equatable {
     public static let awardTimeout = TimeSpan.milliseconds(500)
 
     public let id: AgentID
-    private var sharedSettings = Shared(AgentSettings())
+    private(set) var sharedSettings = Shared(AgentSettings())
     public var settings: AgentSettings { _read { yield sharedSettings.value } }
-    private var sharedUtilization = Shared(Utilization())
+    private(set) var sharedUtilization = Shared(Utilization())
     /// The utilization that results from the settings.
     public var utilization: Utilization { _read { yield sharedUtilization.value } }
     public internal(set) var presence = Presence.offline

@@ -209,20 +209,21 @@ extension AgentTurn {
     }
 
     /// - Parameter reservation: the medium reservation before this decision.
-    mutating func announceIfChanged(since before: AgentState, reservation: MediumReservation) {
-        let queuesChanged = state.settings.queues != before.settings.queues
-        let skillsChanged = state.settings.skills != before.settings.skills
-        let rulesChanged = state.settings.version != before.settings.version && state.utilization != before.utilization
+    mutating func announceIfChanged(since before: AgentSummary) {
+        let queuesChanged = state.settings.queues != before.settings.value.queues
+        let skillsChanged = state.settings.skills != before.settings.value.skills
+        let rulesChanged =
+            state.settings.version != before.settings.value.version && state.sharedUtilization != before.utilization
         let sharesChanged = renewShares()
-        let (room, last) = (state.room(keptFor: soft.reservation.kept), before.room(keptFor: reservation.kept))
+        let (room, last) = (state.room(keptFor: soft.reservation.kept), before.room)
         // Work without weight leaves the remaining capacity unchanged, but counts for `spread`.
         let loadChanged =
-            !events.isEmpty && room == last && !room.isZero && state.capacity.count != before.capacity.count
+            !events.isEmpty && room == last && !room.isZero && state.capacity.count != before.load
         guard
             room != last || loadChanged || state.roomAlone != before.roomAlone || queuesChanged || skillsChanged
                 || sharesChanged || rulesChanged
                 || state.idleSince != before.idleSince || state.isAvailable != before.isAvailable
-                || soft.reservation.settled?.ticket != reservation.settled?.ticket
+                || soft.reservation.settled?.ticket != before.keptFor
         else { return askForMore(room) }
         // Every queue bids again to an agent who gained capacity. The older bids may have gone to other agents long
         // ago.

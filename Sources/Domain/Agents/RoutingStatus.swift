@@ -32,7 +32,7 @@ extension AgentState {
 extension AgentTurn {
     /// Publishes the agent's whole status if this decision changed it. Such a decision is logged anyway, so this adds
     /// no commit.
-    mutating func publishStatus(changedFrom old: AgentState) {
+    mutating func publishStatus(changedFrom old: AgentSummary) {
         guard !events.isEmpty, context.publishesEvents, context.format >= .v24 else { return }
         let (status, isBusy) = (state.routingStatus, state.isOccupied)
         guard status != old.routingStatus || state.presence != old.presence || isBusy != old.isOccupied else { return }

@@ -33,7 +33,7 @@ struct Bench<E: Entity & Equatable> where E.Event: Equatable {
         // Now and then another replica takes over what the snapshot of this moment says.
         if given % 40 == 1 { replica = Replica(state, key: key, soft: soft) }
         var context = DecisionContext(
-            now: now, random: random, shardCount: Self.shardCount, sealer: sealer, format: format)
+            now: now, random: random, shardCount: Self.shardCount, sealer: Shared(sealer), format: format)
         let decision = state.decide(command, soft: &soft, in: &context)
         replica?.follow(command, random: random, sealer: sealer, format: format, decision, at: now)
         random = context.random
@@ -106,7 +106,7 @@ private struct Replica<E: Entity & Equatable> where E.Event: Equatable {
         at now: Instant
     ) {
         var context = DecisionContext(
-            now: now, random: random, shardCount: Bench<E>.shardCount, sealer: sealer, format: format)
+            now: now, random: random, shardCount: Bench<E>.shardCount, sealer: Shared(sealer), format: format)
         let decision = state.decide(command, soft: &soft, in: &context)
         #expect(decision.events == original.events)
         #expect(decision.reply.encoded == original.reply.encoded)

@@ -108,6 +108,7 @@ final class ShardCore {
 
     let settings: Settings
     let log: Log
+    private let sealer: Shared<any Sealer>
     var random: SeededRandom
     var state = ShardState()
     /// The completed archive parts that are not yet in a file, oldest first.
@@ -175,6 +176,7 @@ final class ShardCore {
     init(_ settings: Settings, seed: UInt64, log: Log) {
         self.settings = settings
         self.log = log
+        sealer = Shared(settings.sealer)
         random = SeededRandom(seed: seed)
         timers = ShardTimers(shard: settings.id, of: settings.map.shardCount)
         overlay = ShardOverlay(over: state)
@@ -329,7 +331,7 @@ final class ShardCore {
     func context(at clock: Instant) -> DecisionContext {
         var context = DecisionContext(
             now: now(clock), random: random, shardCount: settings.map.shardCount, planted: settings.planted,
-            sealer: settings.sealer, format: overlay.format)
+            sealer: sealer, format: overlay.format)
         context.directory = directory
         if deliversLocally { context.localShard = settings.id }
         return context
