@@ -47,7 +47,7 @@ final class ActorCentre: BenchedCentre {
 
     func create(in queue: Int) async throws -> String {
         var random = SystemRandomNumberGenerator()
-        let id = ConversationID("c-\(random.next())-\(random.next())")
+        let id = ConversationID(IDFormat.conversation.random { random.next() })
         let work = NewConversation(queue: QueueID(BenchNames.queue(queue)), media: .voice)
         guard try await system.conversation(id).create(work).isNew else {
             throw BenchError("\(id) was not created")

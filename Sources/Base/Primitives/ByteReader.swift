@@ -120,6 +120,16 @@ public struct ByteReader: Sendable {
         return text
     }
 
+    /// Reads a string if it is a generated key. Otherwise it reads nothing.
+    mutating func readGeneratedKey() throws(WireError) -> GeneratedKey? {
+        let start = position
+        let count = try readCount()
+        let range = position..<position + count
+        let key = bytes.withUnsafeBufferPointer { GeneratedKey(UnsafeBufferPointer(rebasing: $0[range])) }
+        position = key == nil ? start : range.upperBound
+        return key
+    }
+
     /// Checks a string as ``readString()`` does, without creating it.
     mutating func skipString() throws(WireError) {
         let start = position

@@ -34,7 +34,11 @@ public struct ByteWriter: Sendable {
             buffer = []
             staged = 0
         }
-        if buffer.isEmpty { return bytes }
+        if buffer.isEmpty {
+            return withUnsafeMutableBytes(of: &stage) { [staged] in
+                [UInt8](UnsafeRawBufferPointer(rebasing: $0[..<staged]))
+            }
+        }
         flush()
         return buffer
     }
@@ -100,6 +104,16 @@ public struct ByteWriter: Sendable {
             writeCount($0.count)
             append($0)
         }
+    }
+
+    /// Writes the key's text as a string.
+    mutating func write(generated key: GeneratedKey) {
+        writeCount(GeneratedKey.length)
+        if staged > Self.stageSize - GeneratedKey.length { flush() }
+        withUnsafeMutableBytes(of: &stage) { [staged] in
+            key.write(to: UnsafeMutableRawBufferPointer(rebasing: $0[staged...]))
+        }
+        staged += GeneratedKey.length
     }
 
     /// Writes a count and the bytes.
@@ -190,12 +204,12 @@ extension Instant: WireValue {
 extension EntityID: WireValue {
     public func encode(into writer: inout ByteWriter) {
         writer.write(kind.rawValue)
-        writer.write(key)
+        writer.write(compactKey)
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
         let raw = try reader.read(UInt8.self)
         guard let kind = EntityKind(rawValue: raw) else { throw .unknownTag("entity kind", Int(raw)) }
-        self.init(kind, try reader.readString())
+        self.init(kind, compactKey: try EntityKey(from: &reader))
     }
 }

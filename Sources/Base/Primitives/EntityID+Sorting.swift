@@ -8,8 +8,8 @@ extension EntityID {
 
     /// The kind and the first 15 bytes of the key, padded with zeros.
     private var sortPrefix: UInt128 {
-        var (key, bytes) = (key, UInt128.zero)
-        key.withUTF8 { text in
+        var bytes = UInt128.zero
+        compactKey.withUTF8 { text in
             withUnsafeMutableBytes(of: &bytes) {
                 $0.copyMemory(from: UnsafeRawBufferPointer(start: text.baseAddress, count: min(text.count, 15)))
             }

@@ -94,23 +94,27 @@ public enum EntityKind: UInt8, Sendable, Hashable, CaseIterable, CustomStringCon
 
 /// The identity of an entity, `kind/key`. Only the shard map knows where the entity is hosted.
 public struct EntityID: Sendable, Hashable, Comparable, CustomStringConvertible {
+    public let compactKey: EntityKey
     public let kind: EntityKind
     private let isASCII: Bool
-    /// The ``TableHash``, so that a lookup need not read the key. It fits in the padding before the key.
+    /// The ``TableHash``, so that a lookup need not read the key. It fits in the padding after the key.
     @usableFromInline let fingerprint: UInt32
-    public let key: String
 
-    public init(_ kind: EntityKind, _ key: String) {
+    public init(_ kind: EntityKind, _ key: String) { self.init(kind, compactKey: EntityKey(key)) }
+
+    public init(_ kind: EntityKind, compactKey: EntityKey) {
         self.kind = kind
-        self.key = key
-        isASCII = key.utf8Span.isKnownASCII
-        fingerprint = UInt32(truncatingIfNeeded: TableHash.of(key, tag: kind.rawValue, seed: 0))
+        self.compactKey = compactKey
+        isASCII = compactKey.isKnownASCII
+        fingerprint = UInt32(truncatingIfNeeded: compactKey._rawHashValue(seed: Int(kind.rawValue)))
     }
 
+    /// See ``EntityKey/text`` for its cost.
+    public var key: String { compactKey.text }
     public var description: String { "\(kind)/\(key)" }
 
     /// The name of this entity in events and in the audit.
-    public var subject: EntityID { kind.subject == kind ? self : EntityID(kind.subject, key) }
+    public var subject: EntityID { kind.subject == kind ? self : EntityID(kind.subject, compactKey: compactKey) }
 
     /// Compares bytes, as shard selection does. `String` would treat "é" and "e" with a combining accent as equal.
     @inlinable public static func == (left: EntityID, right: EntityID) -> Bool {
@@ -118,14 +122,14 @@ public struct EntityID: Sendable, Hashable, Comparable, CustomStringConvertible 
     }
 
     @usableFromInline func hasSameBytes(as other: EntityID) -> Bool {
-        guard kind == other.kind, key == other.key else { return false }
+        guard kind == other.kind, compactKey == other.compactKey else { return false }
         return isASCII && other.isASCII || key.utf8.elementsEqual(other.key.utf8)
     }
 
     public static func < (left: EntityID, right: EntityID) -> Bool {
         guard left.kind == right.kind else { return left.kind.rawValue < right.kind.rawValue }
         return left.isASCII && right.isASCII
-            ? left.key < right.key : left.key.utf8.lexicographicallyPrecedes(right.key.utf8)
+            ? left.compactKey < right.compactKey : left.compactKey.precedesInBytes(right.compactKey)
     }
 
     @inlinable public func hash(into hasher: inout Hasher) { hasher.combine(fingerprint) }
@@ -137,6 +141,6 @@ public struct EntityID: Sendable, Hashable, Comparable, CustomStringConvertible 
     public func shard(of count: UInt32) -> ShardID {
         precondition(count > 0 && count & (count - 1) == 0, "shard count is a power of two, got \(count)")
         let bits = UInt64(count.trailingZeroBitCount)
-        return ShardID(bits == 0 ? 0 : UInt32(truncatingIfNeeded: StableHash.of(kind, key) >> (64 - bits)))
+        return ShardID(bits == 0 ? 0 : UInt32(truncatingIfNeeded: StableHash.of(kind, compactKey) >> (64 - bits)))
     }
 }

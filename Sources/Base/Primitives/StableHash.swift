@@ -12,9 +12,24 @@ public enum StableHash {
 
     public static func of(_ bytes: [UInt8]) -> UInt64 { mix(fold(bytes, into: basis)) }
 
+    /// The hash of the prefix followed by the key's text.
+    public static func of(key: EntityKey, after prefix: String = "") -> UInt64 {
+        mix(fold(key: key, into: prefix.isEmpty ? basis : fold(text: prefix, into: basis)))
+    }
+
     /// The hash of `kind/key`, without making that text.
-    static func of(_ kind: EntityKind, _ key: String) -> UInt64 {
-        mix(fold(text: key, into: kinds[Int(kind.rawValue)]))
+    static func of(_ kind: EntityKind, _ key: EntityKey) -> UInt64 {
+        mix(fold(key: key, into: kinds[Int(kind.rawValue)]))
+    }
+
+    private static func fold(key: EntityKey, into hash: UInt64) -> UInt64 {
+        switch key.form {
+        case .text(let text): return fold(text: text, into: hash)
+        case .generated(let key):
+            var hash = hash
+            key.forEachByte { hash = fold(byte: $0, into: hash) }
+            return hash
+        }
     }
 
     private static func fold(text: String, into hash: UInt64) -> UInt64 {
@@ -23,8 +38,10 @@ public enum StableHash {
     }
 
     private static func fold(_ bytes: some Sequence<UInt8>, into hash: UInt64) -> UInt64 {
-        bytes.reduce(hash) { ($0 ^ UInt64($1)) &* 0x0000_0100_0000_01B3 }
+        bytes.reduce(hash) { fold(byte: $1, into: $0) }
     }
+
+    private static func fold(byte: UInt8, into hash: UInt64) -> UInt64 { (hash ^ UInt64(byte)) &* 0x100_0000_01B3 }
 
     /// Folds a value into a running hash.
     @inlinable public static func combine(_ hash: UInt64, _ value: UInt64) -> UInt64 {

@@ -19,6 +19,13 @@ public enum TableHash {
         return bytes.withUnsafeBufferPointer { ofASCII($0, seed: seed) } ?? text._rawHashValue(seed: seed)
     }
 
+    static func of(_ key: GeneratedKey, seed: Int) -> Int {
+        let (first, second) = secret
+        var hash = fold(UInt64(truncatingIfNeeded: seed) ^ first, UInt64(key.letter) ^ second)
+        hash = fold(key.high ^ first, hash ^ second)
+        return Int(truncatingIfNeeded: StableHash.mix(fold(key.low ^ first, hash ^ second)))
+    }
+
     /// Returns the ASCII character that is canonically equivalent, or a byte outside ASCII if there is none.
     private static func asciiEquivalent(_ scalar: Unicode.Scalar) -> UInt8 {
         switch scalar {

@@ -9,7 +9,7 @@ struct TicketKey: Sendable, Hashable, Comparable {
 
     static let least = TicketKey(hash: 0, sequence: 0)
 
-    static func hash(_ conversation: ConversationID) -> UInt64 { StableHash.of(conversation.key) }
+    static func hash(_ conversation: ConversationID) -> UInt64 { StableHash.of(key: conversation.compactKey) }
 
     static func < (left: TicketKey, right: TicketKey) -> Bool {
         left.hash != right.hash ? left.hash < right.hash : left.sequence < right.sequence

@@ -14,7 +14,7 @@ import Testing
         var entities: [String: [IndexTerm]] = [:]
         for _ in 0..<300 {
             let (key, new) = ("\(random.pick(0...120))", terms(0...5, &random))
-            index.update(key, from: entities.updateValue(new, forKey: key) ?? [], to: new)
+            index.update(EntityKey(key), from: entities.updateValue(new, forKey: key) ?? [], to: new)
 
             var query = IndexQuery()
             for _ in 0..<random.pick(1...3) { query.require(anyOf: terms(0...4, &random)) }

@@ -2,7 +2,7 @@ internal import Primitives
 
 /// The format of a generated id: a prefix for its kind, then 128 bits in base32.
 public struct IDFormat: Sendable {
-    private static let alphabet = Array("0123456789abcdefghjkmnpqrstvwxyz".utf8)
+    private static let alphabet = GeneratedKey.alphabet.withUTF8Buffer { Array($0) }
     private static let digits = 26
 
     public static let conversation = IDFormat(prefix: "c-")
@@ -26,11 +26,13 @@ public struct IDFormat: Sendable {
     private func name(_ high: UInt64, _ low: UInt64) -> String {
         var rest = (UInt128(high) << 64) | UInt128(low)
         var text: [UInt8] = []
+        text.reserveCapacity(prefix.utf8.count + Self.digits)
+        text += prefix.utf8
         for _ in 0..<Self.digits {
             text.append(Self.alphabet[Int(truncatingIfNeeded: rest & 31)])
             rest >>= 5
         }
-        return prefix + String(decoding: text, as: UTF8.self)
+        return String(decoding: text, as: UTF8.self)
     }
 
     /// Returns whether the text has this format.

@@ -28,17 +28,19 @@ public struct AgentID: Sendable, Hashable, Comparable, WireValue, CustomStringCo
 
 /// The id of a conversation, derived from the idempotency key of the request that created it.
 public struct ConversationID: Sendable, Hashable, Comparable, WireValue, CustomStringConvertible {
-    public let key: String
-    public init(_ key: String) { self.key = key }
+    public let compactKey: EntityKey
+    public init(_ key: String) { compactKey = EntityKey(key) }
+    /// See `EntityKey.text` for its cost.
+    public var key: String { compactKey.text }
     public var description: String { key }
     /// The entity with this id.
-    public var entity: EntityID { EntityID(isTypedWorkItem ? .workItem : .conversation, key) }
+    public var entity: EntityID { EntityID(isTypedWorkItem ? .workItem : .conversation, compactKey: compactKey) }
     /// Whether it names a work item with a worktype: `w-` and 26 more characters.
-    public var isTypedWorkItem: Bool { key.utf8.count == 28 && key.utf8.starts(with: "w-".utf8) }
-    public static func < (left: Self, right: Self) -> Bool { left.key < right.key }
-    public func _rawHashValue(seed: Int) -> Int { TableHash.of(key, seed: seed) }
-    public func encode(into writer: inout ByteWriter) { writer.write(key) }
-    public init(from reader: inout ByteReader) throws(WireError) { key = try reader.readString() }
+    public var isTypedWorkItem: Bool { compactKey.hasIDPrefix(UInt8(ascii: "w")) }
+    public static func < (left: Self, right: Self) -> Bool { left.compactKey < right.compactKey }
+    public func _rawHashValue(seed: Int) -> Int { compactKey._rawHashValue(seed: seed) }
+    public func encode(into writer: inout ByteWriter) { writer.write(compactKey) }
+    public init(from reader: inout ByteReader) throws(WireError) { compactKey = try reader.read() }
 }
 
 /// The id of a thread. It does not reveal the customer.

@@ -41,13 +41,14 @@ public struct KeyList: EntityMessage, Equatable {
 
     /// Returns the first keys after `after`.
     static func select(from keys: some Sequence<EntityID>, kind: EntityKind, after: String, limit: Int) -> KeyList {
-        var first: [String] = []
-        for id in keys where id.kind == kind && id.key > after {
-            if first.count == limit, let last = first.last, id.key > last { continue }
-            first.insert(id.key, at: first.insertionIndex(of: id.key))
+        let after = EntityKey(after)
+        var first: [EntityKey] = []
+        for id in keys where id.kind == kind && id.compactKey > after {
+            if first.count == limit, let last = first.last, id.compactKey > last { continue }
+            first.insert(id.compactKey, at: first.insertionIndex(of: id.compactKey))
             if first.count > limit { first.removeLast() }
         }
-        return KeyList(keys: first)
+        return KeyList(keys: first.map(\.text))
     }
 }
 

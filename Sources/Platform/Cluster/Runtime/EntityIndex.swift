@@ -4,7 +4,7 @@ package import Primitives
 package struct EntityIndex: Equatable {
     private struct Posting: Comparable {
         let term: UInt64
-        let key: String
+        let key: EntityKey
 
         static func < (left: Self, right: Self) -> Bool {
             left.term == right.term ? left.key < right.key : left.term < right.term
@@ -15,7 +15,7 @@ package struct EntityIndex: Equatable {
 
     package init() {}
 
-    package mutating func update(_ key: String, from old: [IndexTerm], to new: [IndexTerm]) {
+    package mutating func update(_ key: EntityKey, from old: [IndexTerm], to new: [IndexTerm]) {
         for term in old where !new.contains(term) { postings.remove(Posting(term: term.hash, key: key)) }
         for term in new where !old.contains(term) { postings.insert(Posting(term: term.hash, key: key)) }
     }
@@ -35,15 +35,16 @@ package struct EntityIndex: Equatable {
                 candidate = next
             }
             guard candidate == start else { continue }
-            keys.append(candidate)
-            candidate = Self.successor(of: candidate)
+            let key = candidate.text
+            keys.append(key)
+            candidate = Self.successor(of: key)
         }
         return keys
     }
 
-    private func firstKey(of term: IndexTerm, from key: String) -> String? {
+    private func firstKey(of term: IndexTerm, from key: EntityKey) -> EntityKey? {
         postings.first(from: Posting(term: term.hash, key: key)).flatMap { $0.term == term.hash ? $0.key : nil }
     }
 
-    private static func successor(of key: String) -> String { key + "\0" }
+    private static func successor(of key: String) -> EntityKey { EntityKey(key + "\0") }
 }

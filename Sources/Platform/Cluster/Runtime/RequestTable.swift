@@ -23,7 +23,9 @@ struct RequestTable {
     subscript(scope: String) -> Kept? { kept[scope] }
 
     /// Returns the hash that identifies an entity in this table.
-    static func owner(_ entity: EntityID) -> UInt64 { StableHash.of(entity.description) }
+    static func owner(_ entity: EntityID) -> UInt64 {
+        StableHash.of(key: entity.compactKey, after: entity.kind.description + "/")
+    }
 
     /// Drops all cached replies of these entities. A repeated request then reaches the entity again.
     mutating func forget(_ owners: [UInt64]) {

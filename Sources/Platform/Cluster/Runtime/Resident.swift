@@ -31,10 +31,11 @@ enum Resident {
     }
 
     /// Returns a cell that can decide. For a passivated entity it is a temporary copy, until the caller stores it.
-    func activated(_ key: String) -> EntityCell {
+    func activated(_ key: @autoclosure () -> String) -> EntityCell {
         switch self {
         case .active(let cell): return cell
         case .passivated(let kind, let bytes):
+            let key = key()
             let cell = kind.cell(key: key)
             do { try cell.restore(bytes, key: key) } catch {
                 preconditionFailure("the state of \(key) at rest cannot be read: \(error)")

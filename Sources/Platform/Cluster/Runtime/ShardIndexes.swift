@@ -39,7 +39,7 @@ struct ShardIndexes {
 
     mutating func update(_ id: EntityID, from old: Listing, to new: Listing) {
         if old.keyTerms != new.keyTerms {
-            byKind[id.kind, default: EntityIndex()].update(id.key, from: old.keyTerms, to: new.keyTerms)
+            byKind[id.kind, default: EntityIndex()].update(id.compactKey, from: old.keyTerms, to: new.keyTerms)
         }
         if new.values.isEmpty {
             if !old.values.isEmpty { rows.remove(id.key, terms: old.rowTerms(id.kind)) }

@@ -54,7 +54,8 @@ package struct StateHash {
 
     private static func part(_ entity: EntityID, _ bytes: [UInt8]) -> UInt64 {
         StableHash.combine(
-            StableHash.combine(StableHash.of(entity.key), UInt64(entity.kind.rawValue)), StableHash.of(bytes))
+            StableHash.combine(StableHash.of(key: entity.compactKey), UInt64(entity.kind.rawValue)),
+            StableHash.of(bytes))
     }
 }
 
