@@ -30,8 +30,8 @@ public struct BucketedMap<Key: Hashable & Sendable & CustomStringConvertible, Va
     mutating func set(_ key: Key, to value: Value?, version: UInt64 = 0) {
         let bucket = Self.bucket(of: key)
         buckets[bucket, default: [:]][key] = value
-        if buckets[bucket]?.isEmpty == true { buckets[bucket] = nil }
-        if version > versions[bucket] ?? 0 { versions[bucket] = version }
+        if value == nil, buckets[bucket]?.isEmpty == true { buckets[bucket] = nil }
+        if version > 0, version > versions[bucket] ?? 0 { versions[bucket] = version }
     }
 
     public static func == (left: Self, right: Self) -> Bool { left.buckets == right.buckets }

@@ -43,6 +43,17 @@ extension CentreState {
         return entries.reduce(events) { $0 + $1.encoded.count + bytesPerEntry } <= auditedBytesLimit
     }
 
+    /// Returns the first changes, at least one, that fit into a record even if their entries hold two more documents
+    /// of the same size.
+    static func likelyRecord(of changes: ArraySlice<CentreChange.What>) -> [CentreChange.What] {
+        var bytes = 0
+        let fitting = changes.prefix { what in
+            bytes += 3 * what.encoded.count + 2 * what.placementBytes + bytesPerEntry
+            return bytes <= auditedBytesLimit
+        }
+        return Array(changes.prefix(max(1, fitting.count)))
+    }
+
     /// Names the other documents that applying a change rewrites.
     private func sideEffects(of what: CentreChange.What) -> [CentreChange.What] {
         switch what {

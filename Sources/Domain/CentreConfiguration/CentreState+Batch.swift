@@ -36,17 +36,25 @@ extension CentreState {
         for changes: [CentreChange.What], limit: Int, by author: ChangeAuthor
     ) -> (commits: [[CentreChange.What]], inseparable: [CentreChange.What]) {
         if changes.isEmpty { return ([], []) }
-        if changes.count <= limit, fits(changes, by: author) { return ([changes], []) }
+        if changes.count <= limit, changes.count == 1 || staging(changes, by: author) != nil { return ([changes], []) }
         let (ordered, circular) = inValidOrder(changes)
         var (state, rest, commits) = (self, ordered[...], [[CentreChange.What]]())
         while !rest.isEmpty {
-            var commit = Array(rest.prefix(limit))
-            while !state.fits(commit, by: author) { commit.removeLast(commit.count / 2) }
-            for what in commit { _ = state.stage(what, version: version) }
+            var commit = Self.likelyRecord(of: rest.prefix(limit))
+            while commit.count > 1 {
+                if let next = state.staging(commit, by: author) {
+                    state = next
+                    break
+                }
+                commit.removeLast(commit.count / 2)
+            }
+            if commit.count == 1 { _ = state.stage(commit[0], version: version) }
             commits.append(commit)
             rest.removeFirst(commit.count)
         }
-        guard !circular.isEmpty, circular.count <= limit, state.fits(circular, by: author) else {
+        guard !circular.isEmpty, circular.count <= limit,
+            circular.count == 1 || state.staging(circular, by: author) != nil
+        else {
             return (commits, circular)
         }
         return (commits + [circular], [])
@@ -68,13 +76,13 @@ extension CentreState {
         }
     }
 
-    private func fits(_ changes: [CentreChange.What], by author: ChangeAuthor) -> Bool {
-        if changes.count == 1 { return true }
-        guard Self.fitOneRecord(changes, []) else { return false }
+    /// Returns the state after the changes, or nil if they do not fit into one commit.
+    private func staging(_ changes: [CentreChange.What], by author: ChangeAuthor) -> CentreState? {
+        guard Self.fitOneRecord(changes, []) else { return nil }
         var next = self
         for what in changes { _ = next.stage(what, version: version) }
-        guard changes.reduce(0, { $0 + next.comparisons(for: $1) }) <= Self.comparisonLimit else { return false }
-        return Self.fitOneRecord(changes, auditEntries(of: changes, resultingIn: next, by: author))
+        guard changes.reduce(0, { $0 + next.comparisons(for: $1) }) <= Self.comparisonLimit else { return nil }
+        return Self.fitOneRecord(changes, auditEntries(of: changes, resultingIn: next, by: author)) ? next : nil
     }
 
     /// A service line counts twentyfold, because its addresses are parsed for each comparison.

@@ -44,11 +44,14 @@ extension CentreState {
         var page: [CentreChange] = []
         var size = 0
         for change in changes(after: since) {
-            size += change.encoded.count
+            let added = change.encoded.count
             // Changes of one version stay in one page, because the cache resumes from a version.
-            if size > Self.replyLimit, let last = page.last, last.version < change.version {
+            if size > Self.completeReplyLimit, size + added > Self.replyLimit, let last = page.last,
+                last.version < change.version
+            {
                 return .changes(page, upTo: last.version, origin: origin)
             }
+            size += added
             page.append(change)
         }
         return .changes(page, upTo: version, origin: origin)
@@ -214,7 +217,8 @@ extension CentreState {
             switch what {
             case .queue(let id, _), .members(let id, _): [id]
             case .group(let name, _): indexes.queuesOfGroup[name]
-            case .agentInGroups(_, _, let names): Array(Set(names.flatMap { indexes.queuesOfGroup[$0] }))
+            case .agentInGroups(_, _, let names):
+                Array(Set(names.flatMap { indexes.queuesOfGroup[$0] })).filter(mayBeFull)
             case .skill, .agent, .utilization, .organization, .schedule, .serviceLine, .treatment, .eventType,
                 .wrapUpCode, .rules, .worktype, .workbin, .placement:
                 []
@@ -233,6 +237,18 @@ extension CentreState {
                     "", "queue \($0), with its members and groups, would be larger than \(Self.settingsLimit >> 10) KiB"
                 )
             }
+    }
+
+    /// Returns false if a queue's settings surely fit after an agent has joined its groups. It visits no member.
+    private func mayBeFull(_ id: QueueID) -> Bool {
+        guard var queue = effective(id) else { return false }
+        var bytes = queue.members.count * Self.largestMemberBytes
+        queue.members = []
+        for index in queue.groups.indices {
+            bytes += (queue.groups[index].agents.count + 1) * Self.largestMemberBytes
+            queue.groups[index].agents = []
+        }
+        return bytes + queue.encoded.count > Self.settingsLimit
     }
 
     /// Returns the references that prevent a queue's removal.

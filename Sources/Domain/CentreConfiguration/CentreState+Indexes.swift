@@ -11,6 +11,15 @@ extension CentreState {
         var placementGroups: [String: [ShardID: PlacementGroup]] = [:]
     }
 
+    /// The groups whose members all have one membership version, so that a batch visits each group once, not once for
+    /// each agent who joins it. It only saves work, and is neither encoded nor compared.
+    struct TouchedGroups: Sendable, Equatable {
+        var version: UInt64 = 0
+        var ids: Set<String> = []
+
+        static func == (_: Self, _: Self) -> Bool { true }
+    }
+
     /// The queues of which an agent is a member, in order of their ids.
     public func queues(of agent: AgentID) -> [QueueID] { indexes.queuesOfAgent[agent] }
 
@@ -46,6 +55,15 @@ extension CentreState {
     mutating func store(group id: String, _ new: GroupDocument?, _ version: UInt64) {
         indexes.groupsOfAgent.update(id, from: groups[id]?.document.agents, to: new?.agents)
         groups[id] = new.map { Versioned(version: version, document: $0) }
+        touchedGroups.ids.remove(id)
+    }
+
+    /// Adds an agent that the group lacks, or removes one that it has, without indexing the others again.
+    mutating func store(_ agent: AgentID, inGroup id: String, isMember: Bool, _ version: UInt64) {
+        guard var group = groups.removeValue(forKey: id)?.document else { return }
+        if isMember { group.agents.append(agent) } else { group.agents.removeAll { $0 == agent } }
+        indexes.groupsOfAgent.update(id, from: isMember ? nil : [agent], to: isMember ? [agent] : nil)
+        groups[id] = Versioned(version: version, document: group)
     }
 
     /// Indexes the queues, members and groups of a state that has just been decoded.

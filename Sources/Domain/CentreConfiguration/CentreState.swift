@@ -18,8 +18,12 @@ public struct CentreState: Entity, Equatable {
     public static let id = EntityID(.centre, key)
     /// The most bytes of changes in one reply, well below a frame's limit. The cache then requests the rest.
     public static let replyLimit = 1 << 20
+    /// A reply with at most this many bytes of changes omits none.
+    public static let completeReplyLimit = replyLimit / 2
     /// The most bytes of one queue's effective settings, below the limit for one log entry.
     static let settingsLimit = 704 << 10
+    /// More than the bytes of a membership with an id of 64 characters.
+    static let largestMemberBytes = 96
     /// The most groups that an agent's document can name.
     public static let agentGroupLimit = 500
 
@@ -56,6 +60,7 @@ public struct CentreState: Entity, Equatable {
     /// A queue or agent without an entry is on the shard of its hash.
     var placements = BucketedMap<EntityID, Versioned<EntityPlacement>>()
     var indexes = Indexes()
+    var touchedGroups = TouchedGroups()
 
     public init(key: String) {}
 
@@ -96,9 +101,10 @@ public struct CentreState: Entity, Equatable {
         case .agentInGroups(let id, let document, let names):
             store(agent: id, document, version)
             for name in Set(names).symmetricDifference(groups(of: id)).sorted() {
-                guard var group = groups[name]?.document else { continue }
-                group.agents = names.contains(name) ? group.agents + [id] : group.agents.filter { $0 != id }
-                apply(CentreChange(version: version, what: .group(name, group)), at: time)
+                guard groups[name] != nil else { continue }
+                touch(name, version)
+                touch(member: id, version)
+                store(id, inGroup: name, isMember: names.contains(name), version)
             }
         }
     }
@@ -109,21 +115,23 @@ public struct CentreState: Entity, Equatable {
     }
 
     private mutating func touch(_ group: String, _ version: UInt64) {
+        if touchedGroups.version != version { touchedGroups = TouchedGroups(version: version) }
+        guard touchedGroups.ids.insert(group).inserted else { return }
         for agent in groups[group]?.document.agents ?? [] { touch(member: agent, version) }
     }
 
     mutating func touch(member: AgentID, _ version: UInt64) {
+        if touchedGroups.version != version { touchedGroups = TouchedGroups(version: version) }
         membershipVersions.set(member, to: version, version: version)
     }
 
     private mutating func removeEverywhere(_ agent: AgentID, _ version: UInt64) {
-        for id in groups(of: agent) {
-            var document = groups[id]?.document
-            document?.agents.removeAll { $0 == agent }
-            store(group: id, document, version)
-        }
+        for id in groups(of: agent) { store(agent, inGroup: id, isMember: false, version) }
         for queue in queues(of: agent) {
-            store(members: queue, members[queue]?.document.filter { $0.agent != agent }, version)
+            indexes.queuesOfAgent.update(queue, from: [agent], to: nil)
+            guard var list = members.removeValue(forKey: queue)?.document else { continue }
+            list.removeAll { $0.agent == agent }
+            members[queue] = Versioned(version: version, document: list)
         }
     }
 
@@ -168,15 +176,24 @@ public struct CentreState: Entity, Equatable {
     }
 
     /// Returns the latest state of each document that was written or removed after a version, in order of version.
-    public func changes(after since: UInt64) -> [CentreChange] {
-        guard since < version else { return [] }
-        var all: [CentreChange] = []
+    /// The changes of a version are sorted only when the caller reaches them.
+    public func changes(after since: UInt64) -> some Sequence<CentreChange> {
+        let written = since < version ? documents(writtenAfter: since) : [:]
+        return written.sorted { $0.key < $1.key }.lazy.flatMap { version, documents -> [CentreChange] in
+            let names = documents.map { $0.name }
+            let order = names.indices.sorted { names[$0] < names[$1] }
+            return order.map { CentreChange(version: version, what: documents[$0]) }
+        }
+    }
+
+    private func documents(writtenAfter since: UInt64) -> [UInt64: [CentreChange.What]] {
+        var all: [UInt64: [CentreChange.What]] = [:]
         func add<ID, Document>(
             _ documents: some Sequence<(key: ID, value: Versioned<Document>)>,
             _ what: (ID, Document) -> CentreChange.What
         ) {
             for (id, stored) in documents where stored.version > since {
-                all.append(CentreChange(version: stored.version, what: what(id, stored.document)))
+                all[stored.version, default: []].append(what(id, stored.document))
             }
         }
         add(removed) { $1 }
@@ -194,10 +211,9 @@ public struct CentreState: Entity, Equatable {
         add(worktypes) { .worktype($0, $1) }
         add(workbins) { .workbin($0, $1) }
         add(placements.candidates(after: since)) { .placement($0, $1) }
-        all.append(CentreChange(version: utilization.version, what: .utilization(utilization.document)))
-        all.append(CentreChange(version: organization.version, what: .organization(organization.document)))
-        let keys = all.map { ($0.version, $0.what.name) }
-        return all.indices.filter { keys[$0].0 > since }.sorted { keys[$0] < keys[$1] }.map { all[$0] }
+        add(["": utilization]) { .utilization($1) }
+        add(["": organization]) { .organization($1) }
+        return all
     }
 
     /// Every division that a queue, service line, worktype, workbin or agent names, sorted.

@@ -190,11 +190,13 @@ extension CentreState {
 
     private func media(of queue: QueueSettings, _ id: QueueID) -> [ConfigurationWarning] {
         var found: [ConfigurationWarning] = []
-        let rules = queue.members.compactMap { agents[$0.agent]?.document.utilization }.map {
-            Utilization().overridden(by: $0.over(utilization.document))
+        var untaken = queue.members.contains { agents[$0.agent] != nil } ? queue.media : []
+        for member in queue.members where !untaken.isEmpty {
+            guard let own = agents[member.agent]?.document.utilization else { continue }
+            let rules = Utilization().overridden(by: own.over(utilization.document))
+            untaken.removeAll { rules[$0].maximum > 0 }
         }
-        for (index, media) in queue.media.enumerated()
-        where !rules.isEmpty && rules.allSatisfy({ $0[media].maximum == 0 }) {
+        for (index, media) in queue.media.enumerated() where untaken.contains(media) {
             found.append(.init(.mediumNobodyTakes, "/mediaTypes/\(index)", "no member may have any \(media)"))
         }
         let ruled =
