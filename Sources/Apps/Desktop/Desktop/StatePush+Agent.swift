@@ -5,7 +5,7 @@ import TandemSDK
 extension StatePush {
     /// A conversation's event can arrive before the agent's own shard has applied the change.
     private static let agentLag = Duration.milliseconds(500)
-    /// Some changes of assigned work have no event. Nor have the default utilization and a group's members.
+    /// Some changes of assigned work have no event.
     private static let busyRecheck = Duration.seconds(10)
     private static let idleRecheck = Duration.seconds(120)
     /// An idle agent is read again after this many rechecks, even if the configuration has not changed.

@@ -46,10 +46,17 @@ enum ActivityChangesRoute {
         }
         var agents = Set(changes.entities.filter { $0.kind == .agent }.map { AgentID($0.key) })
         var removed: [JSONValue] = []
-        for change in changes.version.map(centre.changes(after:)) ?? [] {
-            if case .agent(let id, _) = change.what { agents.insert(id) }
-            if case .queue(let id, nil) = change.what { removed.append(.text(id.key)) }
+        let known = changes.version ?? centre.version
+        var hasSharedSettings = false
+        for change in centre.changes(after: known) {
+            switch change.what {
+            case .agent(let id, _): agents.insert(id)
+            case .queue(let id, nil): removed.append(.text(id.key))
+            case .group, .utilization: hasSharedSettings = true
+            default: break
+            }
         }
+        if hasSharedSettings { agents.formUnion(centre.agents(touchedAfter: known)) }
         var queues: [(QueueID, (settings: QueueSettings, members: [AgentID]?))] = []
         for (id, queue) in centre.queues where principal.sees(division: queue.document.division) {
             let members = centre.members[id]

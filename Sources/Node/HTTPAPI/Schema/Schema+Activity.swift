@@ -47,7 +47,9 @@ extension Schema {
             .required("reset", .flag, "If true, queues lists all queues, and any agent may have changed."),
             .required("queues", .list(changedQueue), "Those with an event, other settings or other members."),
             .required("removedQueues", .list(anyText)),
-            .required("agents", .list(anyText), "Those with another status or document, and deleted ones."),
+            .required(
+                "agents", .list(anyText),
+                "Those whose status, document, groups or utilization may differ, and deleted ones."),
             .required("configurationVersion", .integer(0...(1 << 53)), "Changes with any document of the cluster."),
             .required("next", anyText), .required("asOf", .time),
         ])

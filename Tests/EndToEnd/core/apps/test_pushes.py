@@ -53,6 +53,9 @@ def test_an_idle_agent_receives_changed_settings(centre):
         centre.admin.put(f"/agents/{agent.id}", {"name": name, "division": centre.division})
         until_equal(lambda: pushed("name"), name)
     assert pushed("queues") == [queue]
+    for members in ([agent.id], []):
+        group = centre.create("groups", "Late shift", members=members)
+        until_equal(lambda: pushed("groups"), [group] * len(members))
 
 
 def test_an_agent_receives_the_counts_of_only_the_workbins_that_she_may_use(centre, other_centre, work):

@@ -34,6 +34,11 @@ def test_only_what_has_changed_is_listed(centre, other_centre, enqueue):
     centre.connect(ann)
     ann.go_off_queue()
     assert changes() == ([], [ann.id], [])
+    for members in ([ann.id], []):
+        centre.create("groups", "Late shift", members=members)
+        assert changes() == ([], [ann.id], [])
+    centre.admin.put("/utilization", {"media": {"email": {"maximum": 7}}})
+    assert ann.id in changes()[1]
 
 
 def test_staffing_follows_members_and_statuses_across_the_loss_of_a_node(stack, centre, sue, enqueue):

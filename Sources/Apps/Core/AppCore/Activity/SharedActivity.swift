@@ -38,7 +38,7 @@ package final class SharedActivity: Sendable {
 
     /// Delivers an agent's queues soon, and again when they change, for as long as the result is retained.
     /// Neither function may block.
-    /// - Parameter onSettings: called when the agent's document or memberships may have changed.
+    /// - Parameter onSettings: called when the agent's document, memberships or utilization may have changed.
     package func watchQueues(
         of agent: String, onSettings: @escaping @Sendable () -> Void,
         _ receive: @escaping @Sendable ([QueueCount]) -> Void
