@@ -7,7 +7,7 @@ internal import Synchronization
 ///
 /// It also sends changed settings to the queues and agents that this node leads, as logged commands with the
 /// configuration version. It fetches changes when the configuration entity publishes an event, and once a second in
-/// case an event was lost.
+/// case an event was lost. It runs on the shards' loops, so it applies and sends a large change in slices.
 public final class ConfigurationCache: Sendable {
     private struct State {
         var copy = CentreState(key: CentreState.key)
@@ -19,9 +19,37 @@ public final class ConfigurationCache: Sendable {
         var observer: (@Sendable (Set<AgentID>) -> Void)?
         /// The rules of the schedules' time zones at the last poll.
         var zoneRules: [String: ZoneOffsets] = [:]
+        /// The version before each change whose settings are not all sent yet.
+        var backlog: [UInt64] = []
+    }
+
+    /// The entities that have yet to receive a change.
+    private struct Delivery {
+        let before: CentreState
+        let after: CentreState
+        var queues: ArraySlice<(id: QueueID, settings: QueueSettings)>
+        var agents: ArraySlice<AgentID>
+        let deletedAgents: [AgentID: UInt64]
+
+        var isDone: Bool { queues.isEmpty && agents.isEmpty }
+    }
+
+    /// Counts the commands in flight, and its creator. It calls a function when all have ended.
+    private final class Slice: Sendable {
+        private let open = Atomic(1)
+        private let complete: @Sendable () -> Void
+
+        init(complete: @escaping @Sendable () -> Void) { self.complete = complete }
+
+        func begin() { open.add(1, ordering: .relaxed) }
+        func end() { if open.subtract(1, ordering: .acquiringAndReleasing).newValue == 0 { complete() } }
     }
 
     private static let retry = TimeSpan.seconds(1)
+    /// The documents and their members that one slice applies to the copy.
+    private static let appliedLimit = 1_000
+    /// The entities and their memberships that one slice configures. Each membership causes a message.
+    private static let sentLimit = 500
 
     public let receptions: ReceptionCache
     let tables = TableCache()
@@ -29,6 +57,8 @@ public final class ConfigurationCache: Sendable {
     private let node: ClusterNode
     private let zones: @Sendable (String) -> ZoneOffsets?
     private let state = Mutex(State())
+    /// The next copy, while a reply is being applied.
+    private let draft = Mutex<CentreState?>(nil)
 
     /// - Parameter zones: returns the UTC offsets of a time zone, given its IANA name.
     public init(node: ClusterNode, zones: @escaping @Sendable (String) -> ZoneOffsets?) {
@@ -43,6 +73,12 @@ public final class ConfigurationCache: Sendable {
 
     /// False until the configuration entity has replied once. Until then ``current`` is empty and must not be trusted.
     public var isLoaded: Bool { state.withLock { $0.isLoaded } }
+
+    /// Whether this node is still applying or sending a large change up to this version.
+    public func hasBacklog(upTo version: UInt64) -> Bool {
+        draft.withLock { $0 != nil } && current.version < version
+            || state.withLock { $0.backlog.contains { $0 < version } }
+    }
 
     /// Sets the function that receives newly deleted agents, after ``current`` reflects their deletion.
     public func onAgentsDeleted(_ observer: @escaping @Sendable (Set<AgentID>) -> Void) {
@@ -107,15 +143,26 @@ public final class ConfigurationCache: Sendable {
         let context = CallContext(timeout: .seconds(2))
         node.submit(
             CentreCommand.changes(since: since), to: EntityID(.centre, CentreState.key), context: context
-        ) { [weak self] result in self?.fetched(result, since: since) }
+        ) { [weak self] result in self?.fetched(result) }
     }
 
-    private func fetched(_ result: Result<CallReply, CallError>, since: UInt64) {
-        if case .success(let answer) = result,
+    private func fetched(_ result: Result<CallReply, CallError>) {
+        guard case .success(let answer) = result,
             case .changes(let changes, let version, _) = Self.reply(answer, as: CentreReply.self)
-        {
-            apply(changes, upTo: version)
+        else { return endFetch() }
+        let copy = current
+        // A configuration entity that lost its log has an older version than this cache. Keep the cached copy until a
+        // newer version arrives.
+        guard version > copy.version, !changes.isEmpty else {
+            state.withLock { $0.isLoaded = true }
+            node.markDirectoryLoaded()
+            return endFetch()
         }
+        draft.withLock { $0 = copy }
+        apply(changes, from: 0)
+    }
+
+    private func endFetch() {
         let again = state.withLock { state in
             state.isFetching = false
             return state.needsRefetch
@@ -130,55 +177,103 @@ public final class ConfigurationCache: Sendable {
         }
     }
 
-    private func apply(_ changes: [CentreChange], upTo version: UInt64) {
-        let (before, after) = state.withLock { state -> (CentreState, CentreState) in
-            let before = state.copy
+    private func apply(_ changes: [CentreChange], from first: Int) {
+        var (next, size) = (first, 0)
+        let finished = draft.withLock { draft -> CentreState? in
+            while next < changes.count, size < Self.appliedLimit {
+                draft?.apply(changes[next], at: .zero)
+                size += 1 + changes[next].what.memberCount
+                next += 1
+            }
+            return next == changes.count ? draft.take() : nil
+        }
+        guard let finished else {
+            return node.world.loops[0].schedule(after: .milliseconds(1)) { [weak self, next] in
+                self?.apply(changes, from: next)
+            }
+        }
+        publish(finished, with: changes)
+        endFetch()
+    }
+
+    private func publish(_ after: CentreState, with changes: [CentreChange]) {
+        let count = node.settings.map.shardCount
+        let shards = changes.compactMap(\.what.placedEntity).compactMap { id in
+            after.shard(of: id, among: count).map { (id, $0) }
+        }
+        let before = state.withLock { state in
             state.isLoaded = true
-            // A configuration entity that lost its log has an older version than this cache. Keep the cached copy until
-            // a newer version arrives.
-            guard version > before.version else { return (before, before) }
             // There may be more changes than fit into one reply.
             state.needsRefetch = true
-            for change in changes { state.copy.apply(change, at: .zero) }
             // Under the lock, so that the directory has every entity of `current`.
-            addToDirectory(changes, of: state.copy)
-            return (before, state.copy)
+            node.addToDirectory(shards)
+            if !after.placementGroups.isEmpty { node.allowGroups() }
+            return exchange(&state.copy, with: after)
         }
-        guard before.version != after.version else { return node.markDirectoryLoaded() }
         configureChanged(before, after) { _ in true }
         let deleted = Set(after.deletedAgents.filter { $0.value > before.version }.keys)
         if !deleted.isEmpty { state.withLock { $0.observer }?(deleted) }
         lines.announce(after)
     }
 
-    private func addToDirectory(_ changes: [CentreChange], of centre: CentreState) {
-        let count = node.settings.map.shardCount
-        let entities = changes.compactMap(\.what.placedEntity)
-        node.addToDirectory(entities.compactMap { id in centre.shard(of: id, among: count).map { (id, $0) } })
-        if !centre.placementGroups.isEmpty { node.allowGroups() }
-    }
-
     private func configureChanged(_ before: CentreState, _ after: CentreState, where concerns: (EntityID) -> Bool) {
+        state.withLock { $0.backlog.append(before.version) }
         // A new leader starts from an empty copy, so it also completes the deletions that its predecessor missed.
         let deletedQueues = after.deletedQueues.filter { $0.value > before.version }
         let deletedAgents = after.deletedAgents.filter { $0.value > before.version }
+        var queues: ArraySlice<(id: QueueID, settings: QueueSettings)> = []
         for id in Set(deletedQueues.keys).union(after.queues.keys).sorted()
         where concerns(id.entity) && claim(id.entity) {
-            var settings = after.effective(id) ?? QueueSettings(version: deletedQueues[id] ?? 0, media: [])
-            if let zone = settings.callableHours?.hours.zone { settings.callableHours?.offsets = zones(zone) ?? .utc }
-            if settings.version != before.effective(id)?.version {
-                configure(QueueCommand.configure(settings), id.entity)
-            }
+            let settings = after.effective(id) ?? QueueSettings(version: deletedQueues[id] ?? 0, media: [])
+            if settings.version != before.effective(id)?.version { queues.append((id, settings)) }
         }
-        for id in Set(deletedAgents.keys).union(after.agents(touchedAfter: before.version)).sorted()
-        where concerns(id.entity) && claim(id.entity) {
-            let settings = after.effective(id) ?? .deleted(version: deletedAgents[id] ?? 0)
-            // Older releases retry through other nodes, and only a logged version stops such a late command.
-            if node.format >= .v25, Self.isSame(before.effective(id), as: settings) {
-                verify(settings, of: id)
-            } else {
-                configure(AgentCommand.configure(settings), id.entity)
-            }
+        let agents = Array(after.agents(touchedAfter: before.version).union(deletedAgents.keys))
+            .filter { concerns($0.entity) && claim($0.entity) }.sorted()
+        send(Delivery(before: before, after: after, queues: queues, agents: agents[...], deletedAgents: deletedAgents))
+    }
+
+    /// Sends one slice, and the next when its commands have succeeded or failed.
+    private func send(_ delivery: Delivery) {
+        var (rest, size) = (delivery, 0)
+        var queues: [(id: QueueID, settings: QueueSettings)] = []
+        var agents: [AgentID] = []
+        while size < Self.sentLimit, let queue = rest.queues.popFirst() {
+            size += queue.settings.groups.reduce(1 + queue.settings.members.count) { $0 + $1.agents.count }
+            queues.append(queue)
+        }
+        while size < Self.sentLimit, let id = rest.agents.popFirst() {
+            size += 1 + delivery.after.queues(of: id).count
+            agents.append(id)
+        }
+        var slice: Slice?
+        if !rest.isDone {
+            slice = Slice { [weak self, rest] in self?.node.world.loops[0].execute { [weak self] in self?.send(rest) } }
+        }
+        for (id, var settings) in queues {
+            if let zone = settings.callableHours?.hours.zone { settings.callableHours?.offsets = zones(zone) ?? .utc }
+            configure(QueueCommand.configure(settings), id.entity, in: slice)
+        }
+        let latest = current
+        for id in agents { configure(id, for: delivery, latest: latest, in: slice) }
+        if let slice { return slice.end() }
+        state.withLock { state in
+            if let index = state.backlog.firstIndex(of: delivery.before.version) { state.backlog.remove(at: index) }
+        }
+    }
+
+    private func configure(_ id: AgentID, for delivery: Delivery, latest: CentreState, in slice: Slice?) {
+        guard let settings = delivery.after.effective(id) else {
+            let deleted = AgentSettings.deleted(version: delivery.deletedAgents[id] ?? 0)
+            return configure(AgentCommand.configure(deleted), id.entity, in: slice)
+        }
+        let isSuperseded = latest.effectiveVersion(of: id) ?? 0 > settings.version
+        // Older releases retry through other nodes, and only a logged version stops such a late command.
+        if node.format >= .v25, Self.isSame(delivery.before.effective(id), as: settings) {
+            if !isSuperseded { verify(settings, of: id, in: slice) }
+        } else {
+            // The agent then ignores the versions in between, and announces itself once.
+            let newest = isSuperseded ? latest.effective(id) : nil
+            configure(AgentCommand.configure(newest ?? settings), id.entity, in: slice)
         }
     }
 
@@ -190,21 +285,26 @@ public final class ConfigurationCache: Sendable {
 
     /// Configures an agent only if it has other settings. A fetch omits overwritten versions, and an earlier leader
     /// may have sent one of those.
-    private func verify(_ settings: AgentSettings, of id: AgentID) {
+    private func verify(_ settings: AgentSettings, of id: AgentID, in slice: Slice?) {
+        guard claim(id.entity) else { return }
+        slice?.begin()
         node.submit(AgentCommand.view, to: id.entity) { [weak self] result in
+            defer { slice?.end() }
             if case .success(let answer) = result, case .view(let view) = Self.reply(answer, as: AgentReply.self),
                 Self.isSame(view.settings, as: settings)
             {
                 return
             }
-            self?.configure(AgentCommand.configure(settings), id.entity)
+            self?.configure(AgentCommand.configure(settings), id.entity, in: slice)
         }
     }
 
     /// Retries the command while this node leads the entity. Entities ignore older versions.
-    private func configure(_ command: any EntityCommand, _ entity: EntityID) {
+    private func configure(_ command: any EntityCommand, _ entity: EntityID, in slice: Slice? = nil) {
         guard claim(entity) else { return }
+        slice?.begin()
         node.submit(command, to: entity) { [weak self] result in
+            slice?.end()
             guard let self, case .failure = result else { return }
             node.world.loops[0].schedule(after: Self.retry) { [weak self] in self?.configure(command, entity) }
         }
@@ -217,5 +317,15 @@ public final class ConfigurationCache: Sendable {
         if node.leader(of: shard) == node.id { return true }
         state.withLock { _ = $0.led.remove(shard) }
         return false
+    }
+}
+
+extension CentreChange.What {
+    fileprivate var memberCount: Int {
+        switch self {
+        case .members(_, let list): list.count
+        case .group(_, let group?): group.agents.count
+        default: 0
+        }
     }
 }

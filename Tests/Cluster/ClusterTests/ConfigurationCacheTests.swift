@@ -56,4 +56,22 @@ import Testing
         cluster.settleAfterLosses()
         #expect(queues(of: agents[0]) == [sales])
     }
+
+    @Test func `changes of many slices that overtake each other leave every agent with the last one`() {
+        let added = (10..<22).map { QueueID("q\($0)") }
+        let documents = added.flatMap { queue -> [CentreChange.What] in
+            [.queue(queue, QueueSettings()), .members(queue, agents.map { Membership($0) })]
+        }
+        let batch = CentreCommand.batch(
+            documents.map { CentreChange(version: 0, what: $0) }, ChangeAuthor(subject: "ada", node: "n1"))
+        cluster.node(n1).submit(batch, to: CentreState.id) { _ in }
+        for _ in 0..<1_000 where !cache.hasBacklog(upTo: .max) { cluster.world.advance(TimeSpan(microseconds: 100)) }
+        #expect(cache.hasBacklog(upTo: .max) && cache.current.queues.count == 1)
+
+        put(.members(sales, []))
+        cluster.settleAfterLosses()
+
+        #expect(agents.allSatisfy { queues(of: $0) == added })
+        #expect(!cache.hasBacklog(upTo: .max))
+    }
 }

@@ -9,6 +9,8 @@ import Routing
 enum ApplyRoutes {
     /// How often a batch is planned while other clients change its documents.
     private static let attempts = 5
+    /// The response waits up to 10 s for this node's queues and agents, because the client may use them at once.
+    private static let backlogPolls = 100
     /// The bytes after which a page ends early.
     private static let pageBytes = 4 << 20
     private static let path = "\(Route.base)/configuration"
@@ -28,8 +30,7 @@ enum ApplyRoutes {
                 .init(name: "kind", schema: kindNames, note: "The kind to export.", isRequired: true),
                 .init(name: "id", schema: .identifier, note: "Only this document."), .limit, .cursor,
             ],
-            answers: [.init(status: 200, note: "A page.", schema: KindDescriptor.pageSchema)], handler: documents
-        ).offLoop,
+            answers: [.init(status: 200, note: "A page.", schema: KindDescriptor.pageSchema)], handler: documents),
         Route(
             method: "POST", template: "\(path)/apply", summary: "Write and delete several documents together",
             roles: .configurationReaders, body: .json(ApplyRequest.schema), bodyLimit: ApplyRequest.byteLimit,
@@ -37,8 +38,7 @@ enum ApplyRoutes {
                 .init(
                     status: 200, note: "The plan; check applied. Each change needs the role that its own route needs.",
                     schema: ApplyReport.schema)
-            ], handler: apply
-        ).offLoop,
+            ], handler: apply),
     ]
 
     private static func documents(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
@@ -110,6 +110,9 @@ enum ApplyRoutes {
             throw Problem(any: error).after("\(written) of \(total) changes were written; repeat the request to finish")
         }
         try await services.awaitConfiguration(version: current.version)
+        for _ in 0..<backlogPolls where services.configurationCache.hasBacklog(upTo: current.version) {
+            try await Task.sleep(for: .milliseconds(100))
+        }
         return true
     }
 

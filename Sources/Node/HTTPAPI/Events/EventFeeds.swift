@@ -5,6 +5,10 @@ import Synchronization
 final class EventFeeds: Sendable {
     /// Streams that one node serves at once.
     static let limit = 20_000
+    /// The interval of the heartbeat comments. A reader that has not consumed the previous one is disconnected.
+    private static let heartbeatSeconds: UInt64 = 15
+    /// So many consecutive streams beat in the same second. All at once would delay the node's other work.
+    private static let beatGroup: UInt64 = 128
 
     private struct State {
         var feeds: [UInt64: EventFeed] = [:]
@@ -12,6 +16,7 @@ final class EventFeeds: Sendable {
         /// The agent whose token opened a stream.
         var agents: [UInt64: AgentID] = [:]
         var next: UInt64 = 1
+        var second: UInt64 = 0
         var isStopped = false
     }
 
@@ -55,7 +60,15 @@ final class EventFeeds: Sendable {
         for feed in feeds { feed.finish() }
     }
 
-    func beat() { for feed in all { feed.beat() } }
+    /// Sends the heartbeats that are due. Call it every second.
+    func beat() {
+        let due: [EventFeed] = state.withLock { state in
+            state.second = (state.second + 1) % Self.heartbeatSeconds
+            let second = state.second
+            return state.feeds.compactMap { $0.key / Self.beatGroup % Self.heartbeatSeconds == second ? $0.value : nil }
+        }
+        for feed in due { feed.beat() }
+    }
 
     func stop() {
         let feeds = state.withLock { state in
@@ -64,6 +77,4 @@ final class EventFeeds: Sendable {
         }
         for feed in feeds { feed.finish() }
     }
-
-    private var all: [EventFeed] { state.withLock { Array($0.feeds.values) } }
 }

@@ -61,9 +61,6 @@ public struct APIServer: Service {
         }
     }
 
-    /// The interval of the heartbeat comments in event streams. A reader that has not consumed the previous one is
-    /// disconnected.
-    public static let heartbeat = TimeAmount.seconds(15)
     /// The roles that a token can have.
     public static let roleNames: [String] = Role.allCases.map(\.rawValue)
     /// A connection that has no request for this long is closed.
@@ -104,7 +101,8 @@ public struct APIServer: Service {
         let testClock = system.node.world.entityClock as? TestClock
         routes = APIRoutes.all + (testClock.map { TestClockRoutes(clock: $0).routes } ?? [])
         services = APIServices(
-            system: system, configurationCache: configurationCache, configuration: ConfigurationMirror(system: system),
+            system: system, configurationCache: configurationCache,
+            configuration: ConfigurationMirror(system: system, background: globalConcurrentExecutor),
             tokens: tokens,
             version: settings.version,
             zones: settings.zones, journeyAge: settings.journeyAge,
@@ -148,7 +146,7 @@ public struct APIServer: Service {
         }
         let feeds = services.feeds
         services.configurationCache.onAgentsDeleted { feeds.end(of: $0) }
-        let beats = group.next().scheduleRepeatedTask(initialDelay: Self.heartbeat, delay: Self.heartbeat) { _ in
+        let beats = group.next().scheduleRepeatedTask(initialDelay: .seconds(1), delay: .seconds(1)) { _ in
             feeds.beat()
         }
         defer { beats.cancel() }

@@ -1,6 +1,7 @@
 """The configuration of a centre with thousands of agents."""
 
 import json
+from concurrent.futures import ThreadPoolExecutor
 
 from support.api import pointers
 from support.case_system import CaseSystem
@@ -22,3 +23,14 @@ def test_a_queue_and_a_case_system_take_more_than_five_thousand_agents(ctl, cent
     wrong = cases.document | {"agents": [*rows, {"external": "gone", "agent": "gone"}]}
     assert pointers(centre.admin.request("PUT", cases.path, wrong)) == [f"/agents/{AGENTS}/agent"]
     assert centre.admin.put(cases.path, cases.document | {"agents": rows})["agents"] == rows
+
+
+def test_concurrent_writers_each_read_their_own_change(centre):
+    def rename(writer):
+        path = f"/skills/{centre.id(f'skill {writer}')}"
+        for number in range(10):
+            centre.admin.put(path, {"name": f"Name {number}"})
+            assert centre.admin.get(path)["name"] == f"Name {number}"
+
+    with ThreadPoolExecutor(8) as pool:
+        list(pool.map(rename, range(8)))
