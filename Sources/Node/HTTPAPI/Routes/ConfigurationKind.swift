@@ -54,7 +54,8 @@ struct ConfigurationKind: Sendable {
                 method: "GET", template: "\(Route.base)/\(plural)", summary: "List \(plural)",
                 roles: listers,
                 query: Route.QueryParameter.page, answers: [.init(status: 200, note: "A page.", schema: .page(view))],
-                handler: list),
+                handler: list
+            ).offLoop,
             Route(
                 method: "GET", template: one, summary: "Read one of the \(plural)", roles: readers,
                 isConditional: true, tagCoversBody: enrich == nil,
@@ -79,12 +80,15 @@ struct ConfigurationKind: Sendable {
     private func list(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let paging = Paging(request)
         let centre = try await services.centre()
-        let visible = ids(centre).filter { id in
-            find(centre, id).map { request.principal.sees(division: $0.division) } ?? false
+        var visible: [String] = []
+        var views: [String: JSONValue] = [:]
+        // One more than the page shows whether the list continues.
+        for id in ids(centre) where visible.count <= paging.limit && id > paging.after ?? "" {
+            guard let entry = find(centre, id), request.principal.sees(division: entry.division) else { continue }
+            visible.append(id)
+            views[id] = shown(entry.view, to: request.principal)
         }
-        let page = paging.page(visible, at: services.now) { id in
-            find(centre, id).map { shown($0.view, to: request.principal) }
-        }
+        let page = paging.page(visible, at: services.now) { views[$0] }
         return APIAnswer(200, page)
     }
 

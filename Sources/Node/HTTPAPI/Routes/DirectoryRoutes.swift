@@ -25,7 +25,8 @@ enum DirectoryRoutes {
                     note: "The maximum number of queues, and of agents. Default: 50."),
             ],
             answers: [.init(status: 200, note: "The matches in the token's divisions.", schema: .transferTargets)],
-            handler: transferTargets),
+            handler: transferTargets
+        ).offLoop,
     ]
 
     private static func agentQueues(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
@@ -33,10 +34,9 @@ enum DirectoryRoutes {
         try principal.limit(to: id)
         _ = try await services.agent(id.key, for: principal)
         let centre = try await services.centre()
-        let own = Set(centre.queues(of: id))
-        let queues = centre.queues.filter {
-            own.contains($0.key) && (principal.agent == id || principal.sees(division: $0.value.document.division))
-        }
+        var queues: [QueueID: CentreState.Versioned<QueueSettings>] = [:]
+        for queue in centre.queues(of: id) { queues[queue] = centre.queues[queue] }
+        if principal.agent != id { queues = queues.filter { principal.sees(division: $0.value.document.division) } }
         let items = try await read(byName(queues, name: \.name, key: \.key)) {
             try await summary(of: $0, $1, services)
         }

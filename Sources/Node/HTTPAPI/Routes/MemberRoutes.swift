@@ -7,6 +7,8 @@ import RuleDocuments
 enum MemberRoutes {
     /// How often a change of one member is tried if other writes interfere.
     private static let attempts = 5
+    /// Holds the longest list with every field of each member.
+    private static let listBytes = 4 << 20
 
     private static let list = "\(Route.base)/queues/{id}/members"
     private static let one = "\(Route.base)/queues/{id}/members/{agentId}"
@@ -18,7 +20,7 @@ enum MemberRoutes {
             answers: [.init(status: 200, note: "A page.", schema: .memberPage)], handler: read),
         Route(
             method: "PUT", template: list, summary: "Replace the members of a queue", roles: [.admin, .supervisor],
-            body: .json(.members), isConditional: true,
+            body: .json(.members), bodyLimit: listBytes, isConditional: true,
             answers: [.init(status: 200, note: "The updated list.", schema: .memberPage)], handler: write),
         Route(
             method: "PUT", template: one, summary: "Add an agent to a queue", roles: [.admin, .supervisor],

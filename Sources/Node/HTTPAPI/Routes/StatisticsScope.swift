@@ -63,10 +63,10 @@ struct StatisticsScope {
         division.map(request.principal.sees(division:)) ?? (request.principal.divisions == nil)
     }
 
-    /// Returns the newest deletions within the retention time, at most ``StatisticsReport/agentLimit``.
+    /// Returns the deletions within the retention time, newest first.
     private func recent<ID>(_ deletions: [ID: UInt64], only named: ID?) -> [ID] {
         let oldest = UInt64(clamping: (services.now + Self.retention * -1).milliseconds)
         let found = deletions.filter { $0.value >= oldest && $0.key == named ?? $0.key }
-        return found.sorted { $0.value > $1.value }.prefix(StatisticsReport.agentLimit).map(\.key)
+        return found.sorted { $0.value > $1.value }.map(\.key)
     }
 }
