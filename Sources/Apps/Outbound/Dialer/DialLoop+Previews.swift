@@ -72,7 +72,11 @@ extension DialLoop {
         // The queue would offer it to others if its agent's desktop closed.
         if candidate.owner != nil {
             let others = try await roster(plan.campaign.queue ?? "").members.filter { $0.id != agent }
-            request.excludedAgents = await exclusions(of: others)
+            guard let excluded = try await exclusions(of: others, from: plan.id) else {
+                return try await ledger.release(
+                    attempt, .wait(until: now + Self.refusalPause, .withdrawn, "The queue has too many agents."))
+            }
+            request.excludedAgents = excluded
         }
         do {
             try await ledger.note(attempt, AttemptChange(conversation: calls.cluster.createConversation(request).id))

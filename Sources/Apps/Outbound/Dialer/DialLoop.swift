@@ -19,6 +19,7 @@ actor DialLoop {
     private static let rosterLifetime = Duration.seconds(3)
     /// The most agents that the cluster excludes from an interaction, before and after its upgrade to this release.
     private static let exclusionLimits = (earlier: 100, present: 5_000)
+    private static let exclusionPause: TimeInterval = 60
 
     let calls: CampaignCalls
     /// The calls at the start of this round, and those that it has placed.
@@ -82,13 +83,30 @@ actor DialLoop {
         return roster
     }
 
-    /// Returns the agents' ids. If the cluster takes fewer, those who could get an offer come first.
-    func exclusions(of agents: [AgentActivity]) async -> [String] {
-        if agents.count > exclusionLimit, (try? await calls.services.activity.index()) != nil {
+    /// Returns the agents' ids, or holds the campaign and returns nil if the cluster cannot exclude all those on queue.
+    func exclusions(of agents: [AgentActivity], from campaign: String) async throws -> [String]? {
+        if exclusionLimit < min(agents.count, Self.exclusionLimits.present),
+            try await calls.services.activity.index() != nil
+        {
             exclusionLimit = Self.exclusionLimits.present
         }
-        func rank(_ agent: AgentActivity) -> Int { !agent.takesOffers ? 2 : agent.freeFor.contains(.voice) ? 0 : 1 }
-        return agents.sorted { rank($0) < rank($1) }.prefix(exclusionLimit).map(\.id)
+        func readiness(_ agent: AgentActivity) -> ExclusionList.Readiness {
+            !agent.takesOffers ? .offQueue : agent.freeFor.contains(.voice) ? .free : .busy
+        }
+        let list = ExclusionList(agents.map { ($0.id, readiness($0)) }, limit: exclusionLimit)
+        if list.omitted == 0 { return list.agents }
+        let problem =
+            """
+            A call must be kept from \(exclusionLimit + list.omitted) agents on queue who have no phone or do not own \
+            its contact, and the limit is \(exclusionLimit). Give the campaign a queue with fewer members.
+            """
+        // An upgrade must not stop a campaign that the earlier release ran.
+        guard exclusionLimit == Self.exclusionLimits.present else {
+            calls.services.failures.report("the dialer needs version floor 3", Problem.conflict(problem))
+            return list.agents
+        }
+        try await CampaignRuns(calls.services).hold(campaign, seconds: Self.exclusionPause, because: problem)
+        return nil
     }
 
     /// Returns whether there is work.
@@ -222,7 +240,9 @@ actor DialLoop {
     /// Returns whether it has placed any call.
     private func place(_ count: Int, of plan: CampaignPlan, roster: Roster?) async throws -> Bool {
         guard count > 0, let dialing = plan.campaign.dialing else { return false }
-        let withoutPhone = await exclusions(of: roster?.withoutPhone ?? [])
+        guard let withoutPhone = try await exclusions(of: roster?.withoutPhone ?? [], from: plan.id) else {
+            return false
+        }
         let started = try await ledger.take(count, of: plan, like: NewAttempt(dialing, mode: dialing.mode))
         if roster != nil, .now > roundStart + Self.rosterLifetime {
             for (attempt, _) in started {
