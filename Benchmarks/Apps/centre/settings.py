@@ -8,7 +8,7 @@ MEMBERSHIPS = min(10, QUEUES)
 NODES = setting("NODES", 3)
 # The length of the recording of idle pages. The desktop's slowest poll comes once in this time.
 SECONDS = setting("SECONDS", 120)
-# The phases idle and chat. Each agent's stream and token are renewed once in 300 s, in a wave like the shift's start.
+# The phases idle and chat. Each agent's stream and token are renewed about once in 300 s.
 CYCLE_SECONDS = setting("CYCLE_SECONDS", 300)
 CHATS = setting("CHATS", CYCLE_SECONDS)
 MAILS = setting("MAILS", 30)

@@ -34,6 +34,8 @@ package enum Accounts: Feature {
         CREATE INDEX sessions_by_user ON sessions (user_id);
         """,
         AccountLinks.schema, ClientSecrets.schema, SCIMStore.schema,
+        "CREATE INDEX CONCURRENTLY IF NOT EXISTS users_admins ON users (id) WHERE 'admin' = ANY(roles)",
+        "CREATE INDEX CONCURRENTLY IF NOT EXISTS grants_admins ON user_grants (user_id) WHERE 'admin' = ANY(roles)",
     ]
 
     /// Users are staff, not customers.

@@ -1,14 +1,15 @@
 import AppCore
 import Database
 import Foundation
+import JSONDocuments
 import Synchronization
 
 /// Reads users with their sessions, and stores the sessions' latest use in the same statement.
 final class LiveSessions: Sendable {
-    struct Entry: Decodable, Sendable {
+    struct Entry: Sendable {
         /// Seconds since 1970.
-        private let used: TimeInterval
-        private let expires: TimeInterval
+        fileprivate let used: TimeInterval
+        fileprivate let expires: TimeInterval
 
         var usedAt: Date { Date(timeIntervalSince1970: used) }
 
@@ -30,8 +31,10 @@ final class LiveSessions: Sendable {
 
     private let services: Services
     private let saved: StateFile<Summary>
-    /// The uses that are not stored yet: at most one for each session.
-    private let uses = Mutex<[String: (user: String, time: Date)]>([:])
+    /// The uses that are not stored yet, by user and session.
+    private let uses = Mutex<[String: [String: Date]]>([:])
+    /// The users of the last load of all, by the text of their rows. Decoding them again would hold up sign-ins.
+    private let decoded = Mutex<[String: StoredUser]>([:])
 
     init(_ services: Services) {
         self.services = services
@@ -40,7 +43,7 @@ final class LiveSessions: Sendable {
 
     /// The next load of the user stores it.
     func recordUse(of cookie: SessionCookie, at time: Date) {
-        uses.withLock { $0[cookie.session] = (cookie.principal.id, time) }
+        uses.withLock { $0[cookie.principal.id, default: [:]][cookie.session] = time }
     }
 
     /// Whether the session was missing when this instance last read all of them, even before a restart.
@@ -51,14 +54,15 @@ final class LiveSessions: Sendable {
     /// - Parameter ids: nil for all users.
     @Sendable func load(users ids: [String]?) async throws -> [String: Account] {
         let now = services.now
-        let wanted = ids.map(Set.init)
-        let due = uses.withLock { $0.filter { wanted?.contains($0.value.user) ?? true } }
+        let due: [(user: String, session: String, time: Date)] = uses.withLock { uses in
+            (ids ?? Array(uses.keys)).flatMap { user in (uses[user] ?? [:]).map { (user, $0.key, $0.value) } }
+        }
         let selection: SQL = ids == nil ? "true" : "users.id = ANY(\(ids))"
         // A locked row is being deleted, or updated by another instance. Waiting for it could deadlock.
         let rows = try await services.database.query(
             """
             WITH uses AS (
-                SELECT * FROM unnest(\(due.map(\.key))::text[], \(due.map(\.value.time.sqlText))::timestamptz[])
+                SELECT * FROM unnest(\(due.map(\.session))::text[], \(due.map(\.time.sqlText))::timestamptz[])
                     AS given (id, used_at)
             ), touched AS (
                 UPDATE sessions SET used_at = greatest(sessions.used_at, free.used_at)
@@ -76,19 +80,36 @@ final class LiveSessions: Sendable {
             FROM user_details users LEFT JOIN live ON user_id = users.id WHERE \(sql: selection) AND NOT disabled
             """)
         uses.withLock { uses in
-            for (session, use) in due where uses[session]?.time == use.time { uses[session] = nil }
+            for use in due where uses[use.user]?[use.session] == use.time {
+                uses[use.user]?[use.session] = nil
+                if uses[use.user]?.isEmpty == true { uses[use.user] = nil }
+            }
         }
-        var accounts: [String: Account] = [:]
-        for row in rows {
-            let stored = try StoredUser(row)
-            accounts[stored.user.id] = Account(
-                user: stored.user, version: stored.version, sessions: try row.json("entries"))
-        }
+        let accounts = try accounts(in: rows, areAll: ids == nil)
         if ids == nil {
             let open = Set(accounts.values.flatMap(\.sessions.keys))
             let previous = saved.value
             saved.set(Summary(readAt: previous?.ids == open ? previous?.readAt ?? now : now, ids: open))
         }
+        return accounts
+    }
+
+    private func accounts(in rows: [Row], areAll: Bool) throws -> [String: Account] {
+        let known = decoded.withLock { $0 }
+        var users = [String: StoredUser](minimumCapacity: rows.count)
+        var accounts = [String: Account](minimumCapacity: rows.count)
+        for row in rows {
+            let text: String = try row.get("json")
+            let stored = try known[text] ?? StoredUser(row)
+            var sessions: [String: Entry] = [:]
+            for session in try row.document("entries").members ?? [] {
+                sessions[session.name] = Entry(
+                    used: session.value["used"]?.number ?? 0, expires: session.value["expires"]?.number ?? 0)
+            }
+            users[text] = stored
+            accounts[stored.user.id] = Account(user: stored.user, version: stored.version, sessions: sessions)
+        }
+        if areAll { decoded.withLock { $0 = users } }
         return accounts
     }
 }

@@ -9,14 +9,27 @@ struct Rights: Equatable, Sendable {
 
     let roles: [String]
     let divisions: [String]
+    /// The roles and divisions beyond the limits.
+    let omitted: [String]
 
     init(roles: [String], divisions: [String]) {
-        func distinct(_ names: [String], _ limit: Int) -> [String] {
+        func distinct(_ names: [String]) -> [String] {
             var seen: Set<String> = []
-            return Array(names.filter { seen.insert($0).inserted }.prefix(limit))
+            return names.filter { seen.insert($0).inserted }
         }
-        self.roles = distinct(roles, Self.roleLimit)
-        self.divisions = divisions.contains("*") ? ["*"] : distinct(divisions, Self.divisionLimit)
+        let roles = distinct(roles)
+        let divisions = divisions.contains("*") ? ["*"] : distinct(divisions)
+        self.roles = Array(roles.prefix(Self.roleLimit))
+        self.divisions = Array(divisions.prefix(Self.divisionLimit))
+        omitted = Array(roles.dropFirst(Self.roleLimit) + divisions.dropFirst(Self.divisionLimit))
+    }
+
+    func reportOmitted(of user: String, _ services: Services) {
+        guard !omitted.isEmpty else { return }
+        let problem = Problem.conflict(
+            "A user has at most \(Self.roleLimit) roles and \(Self.divisionLimit) divisions, "
+                + "so \(user) lacks \(omitted.joined(separator: ", ")).")
+        services.failures.report("some rights of a user have no effect", problem)
     }
 
     static func rolesRule(note: String? = nil) -> FieldRule {

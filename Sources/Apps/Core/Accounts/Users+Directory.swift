@@ -34,6 +34,7 @@ extension Users {
     }
 
     func grant(_ rights: Rights, to id: String, from source: String, in transaction: Transaction) async throws {
+        rights.reportOmitted(of: id, services)
         try await transaction.query(
             """
             INSERT INTO user_grants VALUES (\(id), \(source), \(rights.roles), \(rights.divisions))

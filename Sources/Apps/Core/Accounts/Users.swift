@@ -53,9 +53,10 @@ struct Users: Sendable {
             .query(
                 """
                 SELECT FROM users WHERE NOT disabled
-                  AND ('admin' = ANY(roles) OR id IN (SELECT user_id FROM user_grants WHERE 'admin' = ANY(roles)))
+                  AND id = ANY(ARRAY(SELECT id FROM users WHERE 'admin' = ANY(roles)
+                        UNION SELECT user_id FROM user_grants WHERE 'admin' = ANY(roles)))
                   AND (password_hash IS NOT NULL
-                    OR id IN (SELECT user_id FROM user_identities WHERE issuer = ANY(\(issuers))))
+                    OR EXISTS (SELECT FROM user_identities WHERE user_id = id AND issuer = ANY(\(issuers))))
                 LIMIT 1
                 """
             ).isEmpty
@@ -117,6 +118,7 @@ struct Users: Sendable {
     ) async throws -> StoredUser? {
         Self.changed?.ids.withLock { _ = $0.insert(id) }
         let new = try await find(id: id, in: transaction)?.user
+        new?.allRights.reportOmitted(of: id, services)
         let version = try await AuditLog.record(
             kind: "users", id: id, before: old?.json(),
             after: new?.json().setting("passwordChanged", to: passwordChanged ? true : nil), by: author,

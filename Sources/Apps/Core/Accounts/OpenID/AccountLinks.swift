@@ -33,6 +33,11 @@ struct AccountLinks: Sendable {
     func user(for claims: IdentityClaims, from provider: IdentityProvider, id providerID: String) async throws -> User {
         let rights = try claims.rights(by: provider.mappings)
         let source = UserGrant.source(provider: providerID)
+        if let user = try await unchangedUser(for: claims, provider, rights, source: source),
+            !user.rights(signedInBy: providerID).roles.isEmpty
+        {
+            return user
+        }
         let author = Principal(id: source, name: provider.name, clusterRoles: [], divisions: [], permissions: [])
         let user: User? = try await users.exclusively { transaction in
             let id = try await userID(for: claims, provider, rights, in: transaction)
@@ -72,6 +77,23 @@ struct AccountLinks: Sendable {
             }
             if hadAdministrator { try await users.requireAdministrator(in: transaction) }
         }
+    }
+
+    /// Returns the linked user if the sign-in changes nothing. A change locks all users and reloads the directory.
+    private func unchangedUser(
+        for claims: IdentityClaims, _ provider: IdentityProvider, _ rights: Rights, source: String
+    ) async throws -> User? {
+        let rows = try await users.services.database.query(
+            """
+            SELECT to_json(users) AS json, password_hash FROM user_details users JOIN user_identities ON user_id = id
+            WHERE issuer = \(provider.issuer) AND subject = \(claims.subject) AND NOT disabled
+            """)
+        guard let user = try rows.first.map(StoredUser.init)?.user,
+            let grant = user.grants.first(where: { $0.source == source }),
+            grant.roles == rights.roles, grant.divisions == rights.divisions, rights.omitted.isEmpty
+        else { return nil }
+        let name = claims.text(provider.nameClaim)?.cleaned ?? user.name
+        return name == user.name || user.grants.contains { $0.source == UserGrant.scim } ? user : nil
     }
 
     private func userID(

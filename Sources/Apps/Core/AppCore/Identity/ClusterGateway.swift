@@ -7,9 +7,9 @@ import TandemSDK
 
 /// Access to the cluster, with tokens that carry exactly the rights of the user or channel that is acting.
 package struct ClusterGateway: Sendable {
-    /// A token is reused for five minutes and valid for fifteen, so a stream that is renewed every five never outlives
-    /// it.
-    package static let streamRenewal = Duration.seconds(300)
+    /// A token is reused for five minutes and valid for fifteen, so no stream outlives it. The interval is random, so
+    /// that the streams of a shift are not renewed together.
+    package static var streamRenewal: Duration { .seconds(Int.random(in: 210...420)) }
     private static let tokenReuse: TimeInterval = 300
     private static let tokenLifetime: TimeInterval = 900
 

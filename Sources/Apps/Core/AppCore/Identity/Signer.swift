@@ -12,7 +12,7 @@ package struct Signer: Sendable {
     private let key: [UInt8]
     /// Decoded values by their signed text, which a client repeats with every request.
     private let verified = ExpiringCache<String, (purpose: String, value: any Sendable)>(
-        lifetime: 300, capacity: 20_000)
+        lifetime: 300, capacity: 60_000)
 
     package init(key: [UInt8]) { self.key = key }
 
