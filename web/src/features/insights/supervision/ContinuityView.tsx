@@ -1,5 +1,5 @@
 import emptyIcon from "icons/person-check.svg";
-import { api, largestPage, useLoad, usePolled } from "../../../shared/api";
+import { api, largestPage, useList, usePolled } from "../../../shared/api";
 import type { ContinuityReportRow, ContinuitySession } from "../../../shared/api/generated";
 import { formatNumber } from "../../../shared/text";
 import { type Column, EmptyState, mediumOf, Table, WhenLoaded } from "../../../shared/ui";
@@ -57,7 +57,7 @@ function FollowUp({ queue }: { queue: string }) {
     [queue],
     refreshMs,
   );
-  const treatments = useLoad((signal) => api.get("/treatments", { query, signal }), []).data?.items;
+  const treatments = useList("/treatments").data;
   const columns: Column<ContinuitySession & { id: string }>[] = [
     { header: t("interaction"), cell: (row) => mediumOf(row.mediaType).label },
     ...sharedColumns.map((column) => ({ ...column, secondary: true })),

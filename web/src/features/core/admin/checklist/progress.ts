@@ -1,4 +1,4 @@
-import { api, largestPage, readList } from "../../../../shared/api";
+import { api, readList } from "../../../../shared/api";
 import type { WebDeployment } from "../../../../shared/api/generated";
 
 export const steps = ["queue", "agent", "widget", "online", "chat"] as const;
@@ -31,9 +31,8 @@ async function hasAnsweredChat(queues: string[], signal: AbortSignal): Promise<b
 
 /** Derives the finished steps from the installation itself, so that work done by the API or tandemctl counts too. */
 export async function readProgress(signal: AbortSignal): Promise<Progress> {
-  const options = { query: { limit: largestPage }, signal };
-  const deployments = (await api.get("/web-deployments", options)).items;
-  const lines = (await api.get("/service-lines", options)).items;
+  const deployments = await readList("/web-deployments", signal);
+  const lines = await readList("/service-lines", signal);
   const queuesOf = ({ topics }: WebDeployment) =>
     topics.flatMap(({ queue, serviceLine }) => queue ?? lines.find(({ id }) => id === serviceLine)?.queue ?? []);
   if (await hasAnsweredChat(deployments.flatMap(queuesOf), signal)) return { done: steps };

@@ -1,4 +1,4 @@
-import { hasStatus, type Loaded, readKind, useLoad } from "../../../../shared/api";
+import { hasStatus, type Loaded, readKind, readPages, useLoad } from "../../../../shared/api";
 import type { ReportQuery } from "../../../../shared/api/generated";
 import { labelOf } from "../../../../shared/text";
 import type { SelectOption } from "../../../../shared/ui";
@@ -11,6 +11,9 @@ interface Listed {
   kind?: string;
   division?: string;
 }
+
+/** 100,000 values, as in the cluster's lists. */
+const mostPages = 20;
 
 /** Reads one of the cluster's lists. Returns undefined if the user's roles do not allow that. */
 export async function readList(path: string, signal: AbortSignal): Promise<Listed[] | undefined> {
@@ -41,8 +44,14 @@ async function readOptions(
   );
   const view = grouped.find((each) => each.id === query.view) ?? grouped[0];
   if (!view) return [];
-  const { rows } = await runQuery({ ...query, view: view.id, groupBy: [id], limit: mostRows }, signal);
-  return rows.map(({ key, texts }) => ({ id: key[id] ?? "", label: texts[id] || t("none") }));
+  let request: ReportQuery = { ...query, view: view.id, groupBy: [id], limit: mostRows };
+  const { items } = await readPages(async (cursor) => {
+    const { rows, nextCursor, from, to } = await runQuery({ ...request, cursor }, signal);
+    // Fixed times, so that "today" does not move between two pages.
+    request = { ...request, period: undefined, from, to };
+    return { items: rows, nextCursor };
+  }, mostPages);
+  return items.map(({ key, texts }) => ({ id: key[id] ?? "", label: texts[id] || t("none") }));
 }
 
 /** Loads a dimension's values: its choices, the configured ones, or else those that occur in the query's period. */
