@@ -15,6 +15,8 @@ struct EndingCounter: Entity {
 
     /// As the last number, it sets a timer of 100 s, which adds 0.
     static let alarm: UInt64 = 7
+    /// As the first number, it makes the state as large as that of the longest conversation.
+    static let bulky: UInt64 = 300
     /// Enough keys to cover both shards of a test cluster.
     private static let dependencies = (0..<16).map { EntityID(.queue, "k\($0)") }
 
@@ -47,10 +49,12 @@ struct EndingCounter: Entity {
     func encodeState(into writer: inout ByteWriter) {
         counter.encodeState(into: &writer)
         writer.write(changed)
+        if counter.taken.first == Self.bulky { writer.write(bytes: [UInt8](repeating: 0, count: 3_600_000)) }
     }
 
     init(key: String, decodingState reader: inout ByteReader) throws(WireError) {
         counter = try Counter(key: key, decodingState: &reader)
         changed = try reader.readInstant()
+        if counter.taken.first == Self.bulky { _ = try reader.readBytes() }
     }
 }

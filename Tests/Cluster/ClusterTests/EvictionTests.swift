@@ -184,4 +184,20 @@ import Testing
         let events = try LoggedEntities.feedNotices(inLog: cluster.log(n1).records(of: shard))
         #expect(events.map(\.name) == ["queue.deleted"] && events.map(\.entity) == [ended])
     }
+
+    @Test func `a state that exceeds a log entry is evicted and restored from format 25 on`() throws {
+        let storage = DiskSnapshotStorage()
+        let old = Self.cluster(storage, format: .v24)
+        for number in [EndingCounter.bulky, 100] { old.call(.add(number), ended) }
+        old.settleAfterLosses()
+        #expect(!isEvicted(ended, in: old))
+        old.node(n1).adopt(floor: FormatVersion.v25.floor)
+        old.settleAfterLosses()
+        #expect(isEvicted(ended, in: old))
+        try storage.flush()
+        old.settle()
+        let answer = old.call(.add(1), ended)
+        old.settle()
+        #expect(answer.reply == .total(401))
+    }
 }

@@ -341,11 +341,9 @@ extension ArchivePage {
     /// Returns the newest entries that fit the page, without duplicates: a part may have been completed between two
     /// reads.
     fileprivate func cut(_ entries: [ArchivedEntry]) -> [ArchivedEntry] {
-        var numbers: Set<UInt64> = []
-        let all = entries.filter { numbers.insert($0.place.number).inserted }
         var remainingBytes = Self.bytes
         return Array(
-            all.sorted { $0.place > $1.place }.prefix(count).prefix { entry in
+            entries.distinct.sorted { $0.place > $1.place }.prefix(count).prefix { entry in
                 defer { remainingBytes -= entry.size }
                 return remainingBytes > 0
             })

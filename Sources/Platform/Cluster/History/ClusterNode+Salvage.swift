@@ -57,10 +57,7 @@ extension ClusterNode {
         _ request: NodeRequest, from nodes: ArraySlice<NodeID>, after found: [ArchivedEntry] = [],
         _ complete: @escaping @Sendable ([ArchivedEntry]?) -> Void
     ) {
-        guard let node = nodes.first else {
-            var numbers: Set<UInt64> = []
-            return complete(found.filter { numbers.insert($0.place.number).inserted })
-        }
+        guard let node = nodes.first else { return complete(found.distinct) }
         ask(request, of: node) { [weak self] reply in
             guard let entries = (try? reply.get()).flatMap(Self.entries) else { return complete(nil) }
             self?.collect(request, from: nodes.dropFirst(), after: found + entries, complete)

@@ -8,8 +8,8 @@ internal import Primitives
 extension ShardCore {
     /// The limit of evictions and deletions in one tick.
     static let batch = (entities: 128, bytes: 256 << 10)
-    /// A larger state stays in memory, so that eviction and restore always fit a log entry.
-    private static let largestEvictedState = 768 << 10
+    /// A larger state stays in memory, because it must fit a frame, and below format 25 a single log entry.
+    private var largestEvictedState: Int { overlay.format >= .v25 ? Frame.maximumPayload - 128 << 10 : 768 << 10 }
 
     func tickHistory(at clock: Instant) {
         guard isLeading, overlay.format >= .v24 else { return }
@@ -103,8 +103,9 @@ extension ShardCore {
             guard let cell = cells[ending.entity]?.activated(ending.entity.key),
                 let change = eviction(of: ending.entity, cell)
             else {
-                // It becomes a candidate again with its next change.
+                // It becomes a candidate again with its next change, or with the next format.
                 indexes.endings.remove(ending)
+                if overlay.format < .v25 { indexes.oversized.insert(ending.entity) }
                 continue
             }
             bytes += change.size
@@ -122,7 +123,7 @@ extension ShardCore {
         let (value, bytes) = (cell.committed, cell.encoded)
         let lifetime = value.lifetime
         guard let dependencies = lifetime?.dependencies ?? value.idleDependencies,
-            lifetime == nil || cell.nextDue == nil, bytes.count <= Self.largestEvictedState
+            lifetime == nil || cell.nextDue == nil, bytes.count <= largestEvictedState
         else { return nil }
         let terms = value.indexTerms + dependencies.map { IndexTerm.dependency(on: settings.map.shard(of: $0)) }
         let key = settings.sealer.newShortKey()

@@ -201,7 +201,10 @@ extension ShardCore {
         state.apply(record, index: index, map: settings.map, planted: isLeading ? nil : settings.planted)
         for change in record.history { apply(change) }
         refreshRows()
-        if case .format = record.cause { rehashLargeStates() }
+        if case .format = record.cause {
+            rehashLargeStates()
+            for id in exchange(&indexes.oversized, with: []) { markIndexStale(id) }
+        }
         checkState(since: before)
         for kept in record.kept { overlay.requests[kept.key.scope] = nil }
         let notices = state.large.finishRecord(publishing: record.notices, bytes: fragmentBytes)

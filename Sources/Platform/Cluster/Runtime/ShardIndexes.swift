@@ -32,6 +32,8 @@ struct ShardIndexes {
     var rows = RowIndex()
     /// The candidates for eviction, oldest first.
     var endings = TreeSet<Ending>()
+    /// The candidates that were too large for the shard's format.
+    var oversized: Set<EntityID> = []
     /// Entities that changed since the last refresh, as they are still listed.
     var stale: [EntityID: Listing] = [:]
     /// The stale entities that are in ``rows``, or of a kind that is created in great numbers.

@@ -3,8 +3,8 @@ enum ArchiveBlock {
     /// Raw bytes after which a block ends.
     static let rawBytes = 32 << 10
     static let headerSize = 12
-    /// The largest valid raw size. A single entry can be as large as a log record.
-    private static let rawLimit = LogLimits.rawBytes + rawBytes
+    /// The largest valid raw size. A single entry can be as large as a frame between nodes.
+    private static let rawLimit = 4 << 20 + rawBytes
 
     static func encode(_ entries: [ArchivedEntry]) -> [UInt8] {
         var raw: [UInt8] = []

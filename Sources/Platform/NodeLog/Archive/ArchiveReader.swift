@@ -44,7 +44,7 @@ public struct ArchiveReader {
     }
 
     /// Returns the ownerless entries with these numbers from the intact blocks of all files that have a part, including
-    /// quarantined ones. They are in any order, and may repeat.
+    /// quarantined ones. They are in any order.
     /// - Parameter bytes: each file is read backwards, until the entries before the last number reach this size.
     public func salvage(
         _ numbers: ClosedRange<UInt64>, upTo bytes: Int = .max, part: UInt64, group: UInt32
@@ -67,7 +67,7 @@ public struct ArchiveReader {
                 found += try salvage(numbers, upTo: bytes, from: file)
             } catch .damaged { continue }
         }
-        return found
+        return found.distinct
     }
 
     private func salvage(

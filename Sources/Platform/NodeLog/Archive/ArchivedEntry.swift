@@ -27,6 +27,14 @@ public struct ArchivedEntry: Sendable, Equatable {
     }
 }
 
+extension [ArchivedEntry] {
+    /// The first entry with each number.
+    package var distinct: [ArchivedEntry] {
+        var numbers: Set<UInt64> = []
+        return filter { numbers.insert($0.place.number).inserted }
+    }
+}
+
 /// An entry's position among those of its owner: by time, and then in the order in which the group archived them.
 public struct ArchivePlace: Sendable, Hashable, Comparable {
     /// Microseconds since 1970.
