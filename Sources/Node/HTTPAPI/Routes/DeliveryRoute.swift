@@ -18,10 +18,14 @@ enum DeliveryRoute {
     private static func record(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         try services.require(.v24, for: "delivery states")
         let missing = Problem.notFound("such message")
-        guard let id = ConversationName.id(request.parameter("id")), let number = UInt64(request.parameter("number")),
-            let view = try await ConversationRoutes.view(id, services),
-            request.principal.sees(division: view.work.division)
+        guard let id = ConversationName.id(request.parameter("id")), let number = UInt64(request.parameter("number"))
         else { throw missing }
+        // A caller of all divisions needs no read first, because an unknown conversation refuses the report itself.
+        if request.principal.divisions != nil || id.isTypedWorkItem {
+            guard let view = try await ConversationRoutes.view(id, services),
+                request.principal.sees(division: view.work.division)
+            else { throw missing }
+        }
         let report = try report(in: request.body, of: number)
         guard case .delivery(let state) = try await services.system.conversation(id).reportDelivery(report) else {
             throw missing
