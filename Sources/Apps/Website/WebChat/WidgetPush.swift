@@ -13,7 +13,7 @@ struct WidgetPush: Sendable {
     let status: StatePush
     let messages: SerialWorker<MessageID>
     let marks: SerialWorker<String>
-    /// Messages and marks reuse the session until the status changes, as it does at an erasure or a new conversation.
+    /// Messages reuse the session until the status changes. Marks do not: they must store nothing after an erasure.
     private let sessions = ExpiringCache<Bool, VisitorSession?>(lifetime: 10, capacity: 1)
 
     /// - Parameter check: checks the visitor's access again, and reads the session unless it is given.
@@ -45,7 +45,7 @@ struct WidgetPush: Sendable {
         }
         marks = SerialWorker(limit: Self.backlogLimit) { message in
             do {
-                try await thread.markRead(MessageID(message, in: visitor().conversations))
+                try await thread.markRead(MessageID(message, in: check(nil).conversations))
             } catch {
                 socket.send(hint: WidgetSocket.Hint.markFailed)
             }

@@ -1,5 +1,6 @@
 """The content that the sockets of the desktop and the widget send on request."""
 
+from support.erasure import wait_for_erasure
 from support.waiting import until, until_equal
 from support.work import Work
 
@@ -146,3 +147,19 @@ def test_a_widget_marks_only_its_own_messages_and_gets_nothing_once_its_site_is_
     until(lambda: {"type": "messages"} in widget.frames, "the hint")
     assert refresh(widget, "status", 2) is None
     assert "Secret" not in str(widget.frames)
+
+
+def test_a_widget_that_has_just_marked_a_message_cannot_mark_after_its_erasure(stack, centre):
+    visitor = centre.visitor(centre.deployment(centre.queue()), email=centre.email("kim"))
+    conversation = visitor.say("Hello")
+    widget = visitor.connect(push=True)
+    customer = until(lambda: centre.conversation(conversation).get("customerId"), "the customer")
+    centre.admin.post(f"/conversations/{conversation}/abandon")
+    centre.wait_for_state(conversation, "ended")
+    widget.send("read", message=f"{conversation}:1")
+    until_equal(lambda: visitor.status()["customerRead"], 1)
+
+    wait_for_erasure(stack.admin, stack.admin.delete(f"/customers/{customer}"))
+
+    widget.send("read", message=f"{conversation}:1")
+    widget.expect("markFailed")
