@@ -28,6 +28,8 @@ public protocol EntityCommand: EntityMessage {
     var isRead: Bool { get }
     /// True for an idempotent command, which can be retried without an idempotency key.
     var isRepeatable: Bool { get }
+    /// True if it logs a whole state from a backup, which can exceed the limit for one request.
+    var isRestore: Bool { get }
 }
 
 extension EntityCommand {
@@ -35,6 +37,7 @@ extension EntityCommand {
     public static func embedding(_ command: Embedded) -> Self? { nil }
     public var isRead: Bool { false }
     public var isRepeatable: Bool { isRead }
+    public var isRestore: Bool { false }
 }
 
 /// The inputs of a decision, other than the command and the entity's state.

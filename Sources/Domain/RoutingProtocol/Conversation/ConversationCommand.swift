@@ -100,6 +100,7 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     public static func target(_ key: String) -> EntityID { ConversationID(key).entity }
     public static var method: UInt16 { 4 }
     public var isRead: Bool { self == .view || self == .copy }
+    public var isRestore: Bool { if case .restore = self { true } else { false } }
     public var isRepeatable: Bool {
         switch self {
         case .reportDelivery, .protect: true

@@ -50,7 +50,7 @@ enum BackupRoutes {
             handler: wroteKeys),
         Route(
             method: "POST", template: path, summary: "Restore records of a backup", roles: [.admin],
-            body: .lines(.restoredRecord),
+            body: .lines(.restoredRecord), bodyLimit: Schema.backupBytes,
             answers: [
                 .init(
                     status: 200,

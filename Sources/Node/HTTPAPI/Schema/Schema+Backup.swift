@@ -2,7 +2,9 @@ package import JSONDocuments
 
 /// The bodies of backups.
 extension Schema {
-    private static let content = Schema.text(0...1_048_576, "^[A-Za-z0-9_-]*$")
+    /// Holds the largest conversation in base64url, and still fits a frame when decoded.
+    static let backupBytes = 5 << 20
+    private static let content = Schema.text(0...backupBytes, "^[A-Za-z0-9_-]*$")
     private static let storageFormat = Schema.integer(23...Int64(UInt32.max))
     private static let recordFields: [Field] = [
         .required(

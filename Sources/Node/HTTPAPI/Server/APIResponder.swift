@@ -201,7 +201,7 @@ struct APIResponder {
         case .optional(let expected):
             schema = expected
             mayBeEmpty = true
-        case .lines: return try await lines(request, channel)
+        case .lines: return try await lines(request, channel, limit: route.bodyLimit)
         case .empty:
             schema = .noFields
             mayBeEmpty = true
@@ -217,8 +217,8 @@ struct APIResponder {
         return try await withTaskExecutorPreference(globalConcurrentExecutor) { try parse() }
     }
 
-    private func lines(_ request: Request, _ channel: any Channel) async throws -> (JSONValue, UInt64) {
-        let bytes = try await bytes(request, channel, limit: Self.bodyLimit)
+    private func lines(_ request: Request, _ channel: any Channel, limit: Int) async throws -> (JSONValue, UInt64) {
+        let bytes = try await bytes(request, channel, limit: limit)
         try RequestHeaders.require(Route.jsonLines, contentType: request.head.headerFields[.contentType], of: bytes)
         do { try JSONParser.requireUTF8(bytes) } catch { throw Problem.malformedJSON("In the body \(error)") }
         let lines = bytes.trimmingPrefix(JSONParser.byteOrderMark)

@@ -49,7 +49,7 @@ struct Route: Sendable {
     var query: [QueryParameter] = []
     var queryRule: QueryRule?
     var body = Body.unread
-    /// The most bytes of a JSON body.
+    /// The most bytes of a JSON or NDJSON body.
     var bodyLimit = APIResponder.bodyLimit
     /// Takes `If-Match` and `If-None-Match`, gives `ETag`.
     var isConditional = false

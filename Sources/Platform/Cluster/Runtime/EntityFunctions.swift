@@ -9,11 +9,13 @@ public import Primitives
     @usableFromInline var notices: [Notice]
     @usableFromInline var archived: [Archived]
     @usableFromInline var erasesCachedReplies: Bool
+    @usableFromInline var isRestore: Bool
 
     @inlinable init(
         events: [UInt8], reply: any EntityMessage, outgoing: [Outgoing], notices: [Notice], archived: [Archived],
-        erasesCachedReplies: Bool
+        erasesCachedReplies: Bool, isRestore: Bool
     ) {
+        self.isRestore = isRestore
         self.erasesCachedReplies = erasesCachedReplies
         self.archived = archived
         self.events = events

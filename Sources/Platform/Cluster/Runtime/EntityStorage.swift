@@ -105,7 +105,8 @@ public import Primitives
         }
         return CellDecision(
             events: bytes, reply: decision.reply, outgoing: decision.outgoing, notices: decision.notices,
-            archived: decision.archived, erasesCachedReplies: decision.erasesCachedReplies)
+            archived: decision.archived, erasesCachedReplies: decision.erasesCachedReplies, isRestore: command.isRestore
+        )
     }
 
     @inlinable func logged(as number: UInt64, time: Instant) {

@@ -252,8 +252,8 @@ final class ShardCore {
         to decision: CellDecision, of entity: EntityID, _ cell: EntityCell, keeping answer: Int
     ) -> CallError? {
         let size = decision.events.count + answer + decision.loggedBytes
-        // A queue's decision grows with its open offers, so the caller could not make it smaller.
-        let isUnbounded = entity.kind == .queue && overlay.format >= .v25
+        // A queue's decision grows with its open offers, so the caller could not make it smaller. Nor a restore.
+        let isUnbounded = (entity.kind == .queue || decision.isRestore) && overlay.format >= .v25
         guard size <= settings.requestBytes || isUnbounded else { return .tooLarge(bytes: UInt64(size)) }
         guard decision.archived.isEmpty || unwrittenCount(of: .entities) < Self.unwrittenLimit,
             decision.notices.isEmpty || unwrittenCount(of: .feed) < Self.unwrittenFeedLimit
