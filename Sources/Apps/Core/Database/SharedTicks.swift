@@ -1,7 +1,7 @@
 /// Lets periodic tasks wake together. Waking the threads costs more than most of these tasks do.
 package enum SharedTicks {
     private static let origin = ContinuousClock.now
-    /// Longer intervals stay spread over the seconds, so that the tasks of all connections do not run at once.
+    /// Longer intervals stay spread over the seconds, so that not all tasks run at once.
     private static let longestTick = Duration.seconds(1)
 
     /// Sleeps until the last tick within the interval. Returns false if the task is cancelled.

@@ -26,7 +26,7 @@ package final class Call {
     /// The query parameters that the route declares, after validation.
     package private(set) var query: [String: String] = [:]
     var pass: AdmissionGate.Pass?
-    private let channel: any Channel
+    let channel: any Channel
     private var isCounted = false
 
     init(_ request: Request, on channel: any Channel, services: Services) {

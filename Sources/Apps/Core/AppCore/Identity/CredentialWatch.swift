@@ -1,9 +1,9 @@
-import Database
+import NIOCore
 
 /// Checks the credentials of a long-lived connection when they change, so that the connection does not outlive them.
 package struct CredentialWatch: Sendable {
     /// Finds what no signal announces, such as an expiry, and keeps a session in use. Such a check needs no statement.
-    private static let interval = Duration.seconds(10)
+    private static let interval = TimeAmount.seconds(10)
     private static let topic = "credentials"
     private static let tokenTopic = "bearer credentials"
 
@@ -11,10 +11,12 @@ package struct CredentialWatch: Sendable {
     private let principal: Principal
     private let bearerToken: String?
     private let cookie: String
+    private let loop: any EventLoop
 
     /// - Parameter token: replaces the credentials of the request.
     package init(_ call: Call, of principal: Principal, token: String? = nil) {
         services = call.services
+        loop = call.channel.eventLoop
         self.principal = principal
         bearerToken = token ?? call.bearerToken
         cookie = call.sessionCookie ?? ""
@@ -37,9 +39,8 @@ package struct CredentialWatch: Sendable {
             let subscriptions = topics.map { services.hub.subscribe(to: $0) { _ in check.yield() } }
             defer { withExtendedLifetime(subscriptions) {} }
             // The first check finds a change between the caller's own check and the subscription.
-            async let _: Void = {
-                repeat { check.yield() } while await SharedTicks.sleep(upTo: Self.interval)
-            }()
+            Self.repeatChecks(check, on: loop)
+            defer { check.finish() }
             var cookie = cookie
             do {
                 for await _ in checks where try await current(&cookie) != principal { break }
@@ -48,6 +49,11 @@ package struct CredentialWatch: Sendable {
                 if !Task.isCancelled { end(error) }
             }
         }
+    }
+
+    private static func repeatChecks(_ check: AsyncStream<Void>.Continuation, on loop: any EventLoop) {
+        if case .terminated = check.yield() { return }
+        ConnectionTimers.schedule(in: interval, on: loop) { repeatChecks(check, on: loop) }
     }
 
     private func current(_ cookie: inout String) async throws -> Principal {

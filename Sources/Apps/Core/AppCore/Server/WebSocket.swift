@@ -102,11 +102,10 @@ private final class WebSocketHandler: ChannelInboundHandler {
     typealias InboundIn = WebSocketFrame
 
     private static let pingInterval = TimeAmount.seconds(10)
-    /// Pings are sent at multiples of this time, so that many share one wake-up of the loop.
-    private static let pingTick = TimeAmount.milliseconds(500)
     private static let silenceLimit = TimeAmount.seconds(30)
     /// Messages from the client between two pings; more close the connection.
     private static let rateLimit = 200
+    private static let pingText = Array(#"{"type":"ping"}"#.utf8)
     private static let pong = ByteBuffer(string: #"{"type":"pong"}"#)
 
     private let socket: WebSocket
@@ -114,7 +113,8 @@ private final class WebSocketHandler: ChannelInboundHandler {
     private var lastHeard = NIODeadline.now()
     private var framesSincePing = 0
     private var awaitsPong = true
-    private var timer: Scheduled<Void>?
+    /// The timer reaches the handler through this, until the handler is removed.
+    private var timerTarget: NIOLoopBoundBox<WebSocketHandler?>?
 
     init(socket: WebSocket, messages: AsyncStream<JSONValue>.Continuation) {
         self.socket = socket
@@ -122,11 +122,12 @@ private final class WebSocketHandler: ChannelInboundHandler {
     }
 
     func handlerAdded(context: ChannelHandlerContext) {
-        schedulePing(after: .now() + Self.pingTick, on: context.eventLoop)
+        timerTarget = NIOLoopBoundBox(self, eventLoop: context.eventLoop)
+        schedulePing(in: Self.pingInterval + ConnectionTimers.resolution)
     }
 
     func handlerRemoved(context: ChannelHandlerContext) {
-        timer?.cancel()
+        timerTarget?.value = nil
         messages.finish()
     }
 
@@ -163,16 +164,18 @@ private final class WebSocketHandler: ChannelInboundHandler {
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) { context.close(promise: nil) }
 
-    private func schedulePing(after start: NIODeadline, on loop: any EventLoop) {
-        let sinceTick = TimeAmount.nanoseconds(Int64(start.uptimeNanoseconds) % Self.pingTick.nanoseconds)
-        timer = loop.assumeIsolated().scheduleTask(deadline: start + Self.pingInterval - sinceTick) { [self] in
-            guard NIODeadline.now() - lastHeard < Self.silenceLimit else {
-                return socket.close(code: 4_408, reason: "no answer to pings")
-            }
-            framesSincePing = 0
-            awaitsPong = true
-            socket.send(["type": "ping"])
-            schedulePing(after: .now(), on: loop)
+    private func schedulePing(in delay: TimeAmount) {
+        guard let target = timerTarget else { return }
+        ConnectionTimers.schedule(in: delay, on: target.eventLoop) { target.value?.ping() }
+    }
+
+    private func ping() {
+        guard NIODeadline.now() - lastHeard < Self.silenceLimit else {
+            return socket.close(code: 4_408, reason: "no answer to pings")
         }
+        framesSincePing = 0
+        awaitsPong = true
+        socket.send(encoded: Self.pingText)
+        schedulePing(in: Self.pingInterval)
     }
 }
