@@ -94,13 +94,16 @@ struct VisitorSessions: Sendable {
             SELECT conversation, service_line, deployment FROM web_conversations
             JOIN web_sessions ON web_sessions.id = session WHERE conversation = ANY(\(conversations))
             """)
-        guard !rows.isEmpty else { return [:] }
-        let deployments = try await ConfigurationStore<WebDeployment>(services).readableDocuments(in: services.database)
-        let present = Dictionary(deployments.map { ($0.id, $0.document) }) { first, _ in first }
+        let deployments = ConfigurationStore<WebDeployment>(services)
         var lines: [String: String] = [:]
         for row in rows {
-            lines[try row.get("conversation")] =
-                try row.optional("service_line") ?? present[row.get("deployment")]?.hoursServiceLine
+            var line: String? = try row.optional("service_line")
+            do {
+                if line == nil { line = try await deployments.document(row.get("deployment"))?.hoursServiceLine }
+            } catch let error as UnreadableData {
+                services.failures.report("a web deployment cannot be read", error)
+            }
+            lines[try row.get("conversation")] = line
         }
         return lines
     }

@@ -21,6 +21,8 @@ package protocol FeedConsumer: Sendable {
     /// seen.
     /// - Parameter database: the pool that all consumers share.
     func resynchronize(in database: Database) async throws
+    /// Whether an event may wait for two further ``batchInterval``s, unless another one starts a transaction.
+    func canWait(_ event: TandemEvent) -> Bool
     /// Returns false if these events would have no effect, which saves their transaction. It must not write.
     func isAffected(by events: [TandemEvent], in database: Database) async throws -> Bool
     /// Applies a batch. The transaction also stores the position, so each event takes effect exactly once.
@@ -36,6 +38,7 @@ extension FeedConsumer {
     package var idleCondition: SQL? { nil }
     package var needsEveryEvent: Bool { false }
     package func prepare() async throws {}
+    package func canWait(_ event: TandemEvent) -> Bool { false }
     package func isAffected(by events: [TandemEvent], in database: Database) async throws -> Bool { true }
     package func didDrop(_ event: TandemEvent, in transaction: Transaction) async throws {}
 

@@ -23,6 +23,7 @@ final class FeedRunner: Sendable {
     /// A change of the stored state by others, such as a restore, is noticed at the next commit or after about this.
     private static let refreshInterval = Duration.seconds(3)
     private static let waitSeconds = 2
+    private static let postponementLimit = 2
     private static let claimInterval = Duration.seconds(1)
     private static let longestPause = Duration.seconds(8)
 
@@ -110,6 +111,7 @@ final class FeedRunner: Sendable {
         doubt()
         if !isPrepared.load(ordering: .relaxed) { try await consumer.prepare() }
         isPrepared.store(true, ordering: .relaxed)
+        var postponements = 0
         // A connection that was replaced has lost the lock, so each batch claims it again.
         while try await database.holdsLock(lockName) {
             try await refresh(maximumAge: Self.refreshInterval)
@@ -119,7 +121,13 @@ final class FeedRunner: Sendable {
                 continue
             }
             let events = batch.events.filter(consumer.eventTypes.contains)
-            try await process(events, of: batch, after: current)
+            let canWait = !events.isEmpty && !batch.hasMore && events.allSatisfy(consumer.canWait)
+            if canWait, postponements < Self.postponementLimit, statistics.withLock({ $0.state == .consuming }) {
+                postponements += 1
+            } else {
+                postponements = 0
+                try await process(events, of: batch, after: current)
+            }
             didProgress()
             let lag = batch.events.map(\.time).min().map { max(0, Int(services.now.timeIntervalSince($0))) }
             statistics.withLock {

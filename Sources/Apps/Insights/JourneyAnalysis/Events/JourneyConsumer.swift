@@ -35,6 +35,7 @@ struct JourneyConsumer: FeedConsumer {
         if !changes.isEmpty || !primaries.isEmpty {
             try await JourneyEventStore.lock(exclusively: true, in: transaction)
             var conversations = try await JourneyEventStore.conversations(changes.map(\.id), in: transaction)
+            let customers = conversations.compactMapValues(\.customer)
             for (id, change, event) in changes {
                 var progress = conversations[id] ?? ConversationProgress(id: id, division: "")
                 progress.division = event.division ?? ""
@@ -42,9 +43,13 @@ struct JourneyConsumer: FeedConsumer {
                 conversations[id] = progress
             }
             try await JourneyEventStore.link(
-                Array(conversations.values), primaries: primaries, replacing: true, in: transaction)
+                Array(conversations.values), primaries: primaries, replacing: true,
+                movesEvents: !primaries.isEmpty || conversations.compactMapValues(\.customer) != customers,
+                in: transaction)
+            try await JourneyEventStore.insert(events, in: transaction)
+        } else {
+            try await JourneyEventStore.record(events, in: transaction)
         }
-        try await JourneyEventStore.record(events, in: transaction)
         try await JourneyEventStore.record(contactUpdates(updates, in: transaction), in: transaction)
         // The erasure's own consumer may be ahead of this one.
         if !erased.isEmpty { try await JourneyData().erase(customers: erased, in: transaction) }

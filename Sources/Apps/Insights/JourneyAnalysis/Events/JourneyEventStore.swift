@@ -18,6 +18,13 @@ package enum JourneyEventStore {
     package static func record(_ events: [AnalysisEvent], in transaction: Transaction) async throws -> Int {
         guard !events.isEmpty else { return 0 }
         try await lock(exclusively: false, in: transaction)
+        return try await insert(events, in: transaction)
+    }
+
+    /// Works like ``record(_:in:)`` for a caller that holds the lock.
+    @discardableResult
+    static func insert(_ events: [AnalysisEvent], in transaction: Transaction) async throws -> Int {
+        guard !events.isEmpty else { return 0 }
         let erased = try await ErasedConversations.among(events.compactMap(\.conversation), in: transaction)
         let kept = events.filter { !erased.contains($0.conversation ?? "") }
         return try await transaction.query(
@@ -77,8 +84,9 @@ package enum JourneyEventStore {
     /// - Parameters:
     ///   - primaries: the customer that each one is merged into; empty for none.
     ///   - replacing: false keeps existing rows.
+    ///   - movesEvents: false if no customer and no conversation's customer has changed.
     static func link(
-        _ conversations: [ConversationProgress], primaries: [String: String], replacing: Bool,
+        _ conversations: [ConversationProgress], primaries: [String: String], replacing: Bool, movesEvents: Bool = true,
         in transaction: Transaction
     ) async throws {
         let erased = try await ErasedConversations.among(conversations.map(\.id), in: transaction)
@@ -92,6 +100,7 @@ package enum JourneyEventStore {
             SELECT item->>'id', item->>'customer', item FROM jsonb_array_elements(\(kept.jsonText())) item
             ON CONFLICT (id) DO UPDATE SET customer = excluded.customer, progress = excluded.progress WHERE \(replacing)
             """)
+        guard movesEvents else { return }
         let customers = Array(primaries.keys)
         try await transaction.query(
             """

@@ -13,6 +13,8 @@ struct FactConsumer: FeedConsumer {
     let batchInterval = Duration.seconds(2)
     let services: Services
 
+    func canWait(_ event: TandemEvent) -> Bool { event.concernsMessage }
+
     func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
         var byConversation: [String: [FactEvent]] = [:]
         var periods: [StatusPeriod] = []
