@@ -586,6 +586,7 @@ export type BackupRecordPage = {
   format: number;
   items: BackupRecord[];
   nextCursor?: string | null;
+  unreadable?: string[] | null;
 };
 
 export type BackupRows = { content?: string | null; nextCursor?: string | null; table: string };
@@ -1942,7 +1943,12 @@ export type ConversationNames = {
   wrapUpCodes: Record<string, string>;
 };
 
-export type ConversationPage = { asOf: string; items: Conversation[]; nextCursor?: string | null };
+export type ConversationPage = {
+  asOf: string;
+  items: Conversation[];
+  nextCursor?: string | null;
+  unreadable?: string[] | null;
+};
 
 export type ConversationSummaries = { botSessions: BotSession[]; summaries: SegmentSummary[] };
 
@@ -2069,7 +2075,12 @@ export type CustomerRecord = {
   name?: string | null;
 };
 
-export type CustomerRecordPage = { asOf: string; items: CustomerRecord[]; nextCursor?: string | null };
+export type CustomerRecordPage = {
+  asOf: string;
+  items: CustomerRecord[];
+  nextCursor?: string | null;
+  unreadable?: string[] | null;
+};
 
 export type CustomerReport = {
   accesses: AuditEntry[];
@@ -2200,6 +2211,7 @@ export type DatabaseRollback = {
   cause: "restore" | "lostWrites" | "suspected";
   clusterSurvived: boolean;
   detectedAt: string;
+  erasuresKnownAt?: string | null;
   id: string;
   repairedAt?: string | null;
   since: string;
@@ -2400,6 +2412,12 @@ export type DoNotContactListInput = {
 
 export type DoNotContactListList = { items: DoNotContactList[]; nextCursor?: string | null };
 
+export type DoubtfulData = { address?: string | null; firstAt?: string | null; kind: string; lastAt?: string | null };
+
+export type DoubtfulErasure = { conversation: string; data: DoubtfulData[]; isErased: boolean };
+
+export type DoubtfulErasureList = { items: DoubtfulErasure[]; nextCursor?: string | null };
+
 export type DryRunInput = { dryRun?: boolean | null };
 
 export type EmbedGrant = { expiresAt: string; session: Session; token: string };
@@ -2453,6 +2471,10 @@ export type ErasureDigestList = { items: ErasureDigest[]; nextCursor?: string | 
 export type ErasureParticipant = { id: string; owner: string; unconfirmed: string[] };
 
 export type ErasureParticipantList = { items: ErasureParticipant[] };
+
+export type ErasureSettlement = { settled: string[] };
+
+export type ErasureSettlementInput = { action: "erase" | "keep"; conversations: string[]; erasedAt?: string | null };
 
 export type Escalation = {
   action: "setPriority" | "addPriority" | "moveToQueue" | "moveToWorkbin" | "alert";
@@ -4390,6 +4412,8 @@ export type NewReply = {
 
 export type NewReportExport = { format: "csv" | "xlsx" | "pdf"; name: string; query: ReportQuery };
 
+export type NewRightsChange = { sealed: string };
+
 export type NewRollback = { since: string };
 
 export type NewSchedule = {
@@ -5563,6 +5587,7 @@ export type RestoreFinishInput = { batches: number };
 
 export type RestoreInput = {
   clusterSurvived?: boolean | null;
+  erasuresKnownAt?: string | null;
   keyFingerprint?: string | null;
   replace?: boolean | null;
   time?: string | null;
@@ -5619,6 +5644,10 @@ export type RetryMinutes = {
   machine?: number | null;
   noAnswer?: number | null;
 };
+
+export type RightsChange = { sealed: string; time: string };
+
+export type RightsChangePage = { asOf: string; items: RightsChange[]; nextCursor?: string | null };
 
 export type RingGroup = {
   division?: string | null;
@@ -6995,6 +7024,7 @@ export type TopicProgramList = { items: TopicProgram[]; nextCursor?: string | nu
 export type TopicProposal = { examples: string[]; interactions: number; name: string; phrases: string[] };
 
 export type TrackedEvents = {
+  ageMilliseconds?: number | null;
   canChat?: boolean | null;
   consent?: boolean | null;
   events: VisitEvent[];
@@ -7360,7 +7390,7 @@ export type VersionFloor = { floor: number; highestPossible: number; nodes: Node
 
 export type VersionFloorInput = { floor: number };
 
-export type VisibleCustomers = { divisions?: string[] | null; items: CustomerMatch[] };
+export type VisibleCustomers = { divisions?: string[] | null; items: CustomerMatch[]; unreadable?: string[] | null };
 
 export type VisitCondition = {
   comparison?: "equals" | "differs" | "contains" | "startsWith" | "atLeast" | "atMost" | "exists" | null;
@@ -7982,7 +8012,13 @@ export type WorkItemInput = {
 
 export type WorkItemLink = { name: string; url: string };
 
-export type WorkItemPage = { asOf: string; items: WorkItem[]; nextCursor?: string | null; total?: number | null };
+export type WorkItemPage = {
+  asOf: string;
+  items: WorkItem[];
+  nextCursor?: string | null;
+  total?: number | null;
+  unreadable?: string[] | null;
+};
 
 export type WorkItemResult = {
   detail?: string | null;
@@ -8528,12 +8564,19 @@ export type Routes = {
     "/channels": { request: unknown; response: ChannelSummaryList };
     "/channels/{kind}/{id}/templates": { request: { path: { id: string; kind: string } }; response: MessageTemplateList };
     "/cluster": { request: unknown; response: Cluster };
-    "/cluster/backups": { request: { query?: { cursor?: string } }; response: BackupRecordPage };
+    "/cluster/backups": {
+      request: { query?: { cursor?: string; skipUnreadable?: "true" | "false" } };
+      response: BackupRecordPage;
+    };
     "/cluster/backups/keys": { request: { query?: { cursor?: string } }; response: BackupKeysPage };
     "/cluster/health": { request: unknown; response: ClusterHealth };
     "/cluster/join-tokens": { request: unknown; response: JoinTokenList };
     "/cluster/operations": { request: unknown; response: OperationList };
     "/cluster/operations/{id}": { request: { path: { id: string } }; response: OperationOrErasure };
+    "/cluster/rights-changes": {
+      request: { query?: { cursor?: string; from?: string; limit?: number; sort?: "id" } };
+      response: RightsChangePage;
+    };
     "/cluster/shards": {
       request: { query?: { agent?: string; leader?: string; node?: string; queue?: string } };
       response: ShardList;
@@ -8831,6 +8874,10 @@ export type Routes = {
       response: DoNotContactEntryList;
     };
     "/do-not-contact-lists/{id}/export": { request: { path: { id: string } }; response: Blob };
+    "/doubtful-erasures": {
+      request: { query?: { cursor?: string; limit?: number } };
+      response: DoubtfulErasureList;
+    };
     "/embed/{id}": { request: { path: { id: string } }; response: EmbedSettings };
     "/embedded-desktops": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
@@ -9972,6 +10019,7 @@ export type Routes = {
     "/cluster/nodes/{id}/undrain": { request: { path: { id: string }; body?: EmptyInput }; response: undefined };
     "/cluster/operations/{id}/cancel": { request: { path: { id: string }; body?: EmptyInput }; response: Operation };
     "/cluster/rebalance": { request: { body: RebalanceInput }; response: PlacementPlan | Operation };
+    "/cluster/rights-changes": { request: { body: NewRightsChange }; response: undefined };
     "/cluster/shards/{n}/move": { request: { path: { n: string }; body: ShardMoveInput }; response: Operation };
     "/cluster/shards/{n}/transfer-leader": { request: { path: { n: string }; body: LeaderTransferInput }; response: ShardLeader };
     "/cluster/version-floor": { request: { body: VersionFloorInput }; response: undefined };
@@ -10165,6 +10213,7 @@ export type Routes = {
       };
       response: ListImportWithReport | ImportResult;
     };
+    "/doubtful-erasures/settle": { request: { body: ErasureSettlementInput }; response: ErasureSettlement };
     "/erased-customers/{id}/addresses": { request: { path: { id: string }; body: ErasedAddressesInput }; response: undefined };
     "/erasure-participants/{id}/confirm": { request: { path: { id: string }; body: ErasureConfirmation }; response: undefined };
     "/evaluation-forms/{id}/publish": { request: { path: { id: string } }; response: EvaluationFormVersion };
