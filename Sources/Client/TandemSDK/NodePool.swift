@@ -23,7 +23,9 @@ final class NodePool: Sendable {
     /// The time limit of one attempt, above the time after which a node gives up on a request itself.
     static let attemptTimeout = Duration.seconds(8)
     private static let probeInterval = Duration.seconds(2)
+    private static let openingLimit = 32
 
+    let openings = OpeningGate(limit: openingLimit)
     let clients: [APIClient]
     private let longRunningClients: [APIClient]
     private let reservedClients: [APIClient]
@@ -83,7 +85,8 @@ final class NodePool: Sendable {
         guard isDue else { return }
         // Detached, so that it does not yield like the request that caused it.
         Task.detached { [self] in
-            let status = try? await clients[node].send("GET", "/readyz").status
+            // Behind waiting requests, it would find a busy node unreachable, and all its streams would move.
+            let status = try? await reservedClients[node].send("GET", "/readyz").status
             let health: Health = status.map { $0 == 200 ? .ready : .notReady } ?? .unreachable
             nodes.withLock { $0[node] = Node(health: health, probedAt: .now) }
         }

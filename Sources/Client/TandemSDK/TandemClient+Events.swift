@@ -18,6 +18,9 @@ extension TandemClient {
     private static let reconnectPauses: [Duration] = [.milliseconds(50), .milliseconds(500), .seconds(1), .seconds(2)]
     /// How long a replaced stream stays open, so that the cluster registers the new session before the old one ends.
     private static let handOver = Duration.seconds(2)
+    /// The longest waits at the ``OpeningGate``. A stream is not read while its replacement waits.
+    private static let openingWait = Duration.seconds(10)
+    private static let replacementWait = Duration.seconds(2)
     /// The most bytes that are read of a refusal's body.
     private static let refusalBytes = 64 << 10
 
@@ -71,7 +74,7 @@ extension TandemClient {
         while true {
             var opened: StreamedResponse?
             do {
-                opened = try await openEvents(target, after: position)
+                opened = try await openEvents(target, after: position, within: Self.openingWait)
             } catch let error as TandemError where error.status == nil {
                 try await handle(.unavailable(error.description))
             }
@@ -95,9 +98,23 @@ extension TandemClient {
         try await post(["events", "tickets"], ["topics": topics.joined(separator: ",")])
     }
 
-    private func openEvents(_ target: String, after position: String?) async throws -> StreamedResponse {
+    private func streamInTurn(
+        _ target: String, _ headers: [(String, String)], within wait: Duration
+    ) async throws -> StreamedResponse {
+        if isReserved { return try await stream(target, headers: headers) }
+        guard await nodes.openings.enter(within: wait) else {
+            try Task.checkCancellation()
+            throw TandemError.unavailable("too many streams are being opened")
+        }
+        defer { nodes.openings.leave() }
+        return try await stream(target, headers: headers)
+    }
+
+    private func openEvents(
+        _ target: String, after position: String?, within wait: Duration
+    ) async throws -> StreamedResponse {
         let resume = position.map { [("Last-Event-ID", $0)] } ?? []
-        let stream = try await stream(target, headers: [("Accept", "text/event-stream")] + resume)
+        let stream = try await streamInTurn(target, [("Accept", "text/event-stream")] + resume, within: wait)
         guard stream.head.status != 200 else { return stream }
         if let pause = stream.head.rateLimitPause {
             try await Task.sleep(for: pause)
@@ -137,7 +154,8 @@ extension TandemClient {
             // A node that is cut off from the others keeps sending heartbeats, but no events.
             if events.isEmpty { nodes.probe(stream.node) }
             let isDue = renewAt.map { $0 <= .now } ?? false
-            if isDue || nodes.hasBetter(than: stream.node), let renewed = try? await openEvents(target, after: position)
+            if isDue || nodes.hasBetter(than: stream.node),
+                let renewed = try? await openEvents(target, after: position, within: Self.replacementWait)
             {
                 return renewed
             }

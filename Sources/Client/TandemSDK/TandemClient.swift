@@ -19,7 +19,7 @@ public struct TandemClient: Sendable {
 
     let nodes: NodePool
     private var token: TokenSource
-    private var isReserved = false
+    private(set) var isReserved = false
     /// Returns headers for the next request, such as `traceparent`. The request's own headers take precedence.
     public var contextHeaders: @Sendable (_ method: String, _ target: String) -> [(String, String)] = { _, _ in [] }
 

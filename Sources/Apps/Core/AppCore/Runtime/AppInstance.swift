@@ -138,7 +138,8 @@ package struct AppInstance: Service {
             services.followDatabase,
             { await services.rightsRelay.run { services.hasDatabase } },
             {
-                await services.hub.followConversations(services.cluster.client(forChannel: "events"), services.failures)
+                let client = services.cluster.client(forChannel: "events").onReservedConnections()
+                await services.hub.followConversations(client, services.failures)
             },
         ]
         services.health.register(.overload(of: services.admission))
