@@ -9,8 +9,10 @@ from concurrent.futures import ThreadPoolExecutor
 from centre.settings import MEMBERSHIPS, NODES, QUEUES, SUPERVISORS
 from figures import progress
 from support.centre import Centre
+from support.feed import sql
 from support.providers.mail import Mail
 from support.stack import Stack
+from support.users import PASSWORD, User
 
 SET_UP_CONCURRENCY = 8
 WRAP_UP_CODE = "Solved"
@@ -29,13 +31,21 @@ class Installation:
         codes = [centre.wrap_up_code(WRAP_UP_CODE)]
         with ThreadPoolExecutor(SET_UP_CONCURRENCY) as pool:
             self.queues = list(pool.map(lambda n: centre.queue(f"Queue {n}", wrapUpCodes=codes), range(QUEUES)))
-            self.agents = list(pool.map(lambda n: centre.agent(f"Agent {n}"), range(size)))
+            self.agents = list(pool.map(self._add_agent, range(size)))
             self.supervisors = list(pool.map(lambda n: centre.user(f"Lead {n}", ["supervisor"]), range(SUPERVISORS)))
             self.deployments = list(
                 pool.map(lambda queue: centre.deployment(queue, f"Shop {queue}"), self.queues[:size])
             )
+        # Hashing the same password for each agent would take most of the set-up's time.
+        hashed = f"SELECT password_hash FROM users WHERE id = '{self.agents[0].id}'"
+        sql(self.stack, f"UPDATE users SET password_hash = ({hashed}) WHERE password_hash IS NULL")
         assign(centre, [agent.id for agent in self.agents], self.queues, MEMBERSHIPS)
         mailbox.connect(self.queues[0])
+
+    def _add_agent(self, number: int) -> User:
+        name = f"Agent {number}"
+        self.centre.create("agents", name, division=self.centre.division)
+        return self.centre.user(name, ["agent"], password=None if number else PASSWORD)
 
     def send_mail(self, customer: int) -> None:
         self.mailbox.send(f"c{customer}@customer.example", "Where is my parcel?")
