@@ -210,19 +210,21 @@ public final class ConfigurationCache: Sendable {
             if !after.placementGroups.isEmpty { node.allowGroups() }
             return exchange(&state.copy, with: after)
         }
-        configureChanged(before, after) { _ in true }
+        configureChanged(before, after, includingQueues: changes.contains { $0.what.mayChangeQueues }) { _ in true }
         let deleted = Set(after.deletedAgents.filter { $0.value > before.version }.keys)
         if !deleted.isEmpty { state.withLock { $0.observer }?(deleted) }
         lines.announce(after)
     }
 
-    private func configureChanged(_ before: CentreState, _ after: CentreState, where concerns: (EntityID) -> Bool) {
+    private func configureChanged(
+        _ before: CentreState, _ after: CentreState, includingQueues: Bool = true, where concerns: (EntityID) -> Bool
+    ) {
         state.withLock { $0.backlog.append(before.version) }
         // A new leader starts from an empty copy, so it also completes the deletions that its predecessor missed.
         let deletedQueues = after.deletedQueues.filter { $0.value > before.version }
         let deletedAgents = after.deletedAgents.filter { $0.value > before.version }
         var queues: ArraySlice<(id: QueueID, settings: QueueSettings)> = []
-        for id in Set(deletedQueues.keys).union(after.queues.keys).sorted()
+        for id in includingQueues ? Set(deletedQueues.keys).union(after.queues.keys).sorted() : []
         where concerns(id.entity) && claim(id.entity) {
             let settings = after.effective(id) ?? QueueSettings(version: deletedQueues[id] ?? 0, media: [])
             if settings.version != before.effective(id)?.version { queues.append((id, settings)) }
@@ -321,6 +323,14 @@ public final class ConfigurationCache: Sendable {
 }
 
 extension CentreChange.What {
+    /// False for the changes that a large centre makes by the thousand.
+    fileprivate var mayChangeQueues: Bool {
+        switch self {
+        case .agent(_, _?), .placement: false
+        default: true
+        }
+    }
+
     fileprivate var memberCount: Int {
         switch self {
         case .members(_, let list): list.count

@@ -32,7 +32,18 @@ extension Call {
         return String(header.dropFirst(7).drop { $0 == " " })
     }
 
-    package var sessionCookie: String? { request.cookies[Self.sessionCookie]?.value }
+    /// Read as bytes, because `request.cookies` splits the long value into characters several times.
+    package var sessionCookie: String? {
+        let name = "\(Self.sessionCookie)=".utf8
+        for header in request.headers[values: .cookie] {
+            for part in header.utf8.split(separator: UInt8(ascii: ";")) {
+                let pair = part.drop { $0 <= UInt8(ascii: " ") }
+                guard pair.starts(with: name) else { continue }
+                return pair.count > name.count ? String(decoding: pair.dropFirst(name.count), as: UTF8.self) : nil
+            }
+        }
+        return nil
+    }
 
     /// Authenticates the caller by its bearer token or, if it has none, by its session cookie.
     package func principal() async throws -> Principal {
