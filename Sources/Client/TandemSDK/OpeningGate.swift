@@ -1,12 +1,12 @@
 import Synchronization
 
-/// Limits the streams that are being opened at once. Callers take turns in order.
+/// Limits the streams that are being opened, or other background requests, at once. Callers take turns in order.
 ///
 /// Thousands of concurrent attempts would all time out on a busy server, and their retries would keep it busy.
 package final class OpeningGate: Sendable {
     private struct State {
         var free: Int
-        /// At most one for each stream.
+        /// At most one for each caller.
         var waiting: [(number: Int, turn: AsyncStream<Never>.Continuation)] = []
         var lastNumber = 0
     }

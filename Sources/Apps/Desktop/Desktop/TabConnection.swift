@@ -140,7 +140,7 @@ struct TabConnection {
             services.hub.subscribe(to: Hub.topic(agent: user.id)) { [agent] update in
                 if case .event(let event) = update, !event.concernsMessage { agent.didChange() }
             },
-            services.activity.watchQueues(of: user.id, onSettings: { [agent] in agent.didChange() }) {
+            services.activity.watchQueues(of: user.id, onSettings: { [agent] in agent.didChangeInBackground() }) {
                 [socket] queues in
                 socket.send(["type": "queues", "items": .list(queues.map(\.json))])
             },

@@ -24,15 +24,11 @@ package final class QueueWatchers: Sendable {
         var watchers: [Int: Watcher] = [:]
         /// The watchers that have not been served from the index yet.
         var new: Set<Int> = []
-        /// The watchers that have yet to learn of changed settings.
-        var outdated: Set<Int> = []
         var lastNumber = 0
         var isRunning = false
     }
 
     private static let interval = Duration.seconds(2)
-    /// The watchers that learn of changed settings in one round. Each then reads its agent.
-    private static let settingsLimit = 500
     /// During an upgrade each watcher needs its own request: this often, and so many in one round.
     private static let upgradeInterval = Duration.seconds(10)
     private static let upgradeReadLimit = 100
@@ -65,7 +61,6 @@ package final class QueueWatchers: Sendable {
         return Watch {
             let removed = self.state.withLock { state in
                 state.new.remove(number)
-                state.outdated.remove(number)
                 return state.watchers.removeValue(forKey: number)
             }
             // The receiver may own further watches, so it is released outside the lock.
@@ -80,8 +75,7 @@ package final class QueueWatchers: Sendable {
             do {
                 let index = try await readIndex()
                 if let index { serve(from: index, after: revision) } else { try await readForEach() }
-                if let index, index.configurationVersion != version { markOutdated(in: index, after: revision) }
-                announceSettings()
+                if let index, index.configurationVersion != version { announceSettings(in: index, after: revision) }
                 version = index?.configurationVersion
                 revision = index?.revision ?? 0
             } catch {
@@ -108,21 +102,9 @@ package final class QueueWatchers: Sendable {
         for (number, watcher) in due { deliver(index.queues(of: watcher.agent), to: watcher, number) }
     }
 
-    private func markOutdated(in index: ActivityIndex, after revision: Int) {
+    private func announceSettings(in index: ActivityIndex, after revision: Int) {
         let changed = index.agents(changedAfter: revision).map { Set($0) }
-        state.withLock { state in
-            let due = state.watchers.filter { changed?.contains($0.value.agent) ?? true }
-            state.outdated.formUnion(due.keys)
-        }
-    }
-
-    private func announceSettings() {
-        let due = state.withLock { state -> [Watcher] in
-            // In a fixed order, repeated changes would always reach the same watchers.
-            let numbers = state.outdated.shuffled().prefix(Self.settingsLimit)
-            state.outdated.subtract(numbers)
-            return numbers.compactMap { state.watchers[$0] }
-        }
+        let due = state.withLock { $0.watchers.values.filter { changed?.contains($0.agent) ?? true } }
         for watcher in due { watcher.onSettings() }
     }
 

@@ -1,5 +1,6 @@
 import JSONDocuments
 import Synchronization
+import TandemSDK
 
 /// Keeps one document current in a page, from the page's first `refresh` frame until this object is released.
 ///
@@ -30,12 +31,16 @@ package final class StatePush: Sendable {
         /// Whether a refresh or a change awaits a read.
         var isDue = false
         var isReading = false
+        /// Whether a change waits for a turn in the background.
+        var isQueued = false
         var sent: JSONValue?
         var timer: Task<Void, any Error>?
     }
 
     /// One action causes several events, and those within this time share a read.
     private static let gathering = Duration.milliseconds(20)
+    /// Limits the reads that no user waits for, so that they leave connections to the nodes for requests.
+    private static let background = OpeningGate(limit: 32)
     private static let numberField = Schema.Field.required("number", .integer(0...Int64(Int32.max)))
 
     package static let serverFrame = Schema.frame(
@@ -78,7 +83,29 @@ package final class StatePush: Sendable {
 
     package func didChange() { wake(isDue: true) }
 
-    private func wake(isDue: Bool, number: Int64? = nil) {
+    /// For a change that is not urgent, and may concern thousands of pages.
+    package func didChangeInBackground() {
+        guard !state.withLock({ exchange(&$0.isQueued, with: true) }) else { return }
+        Task.detached { [weak self] in
+            await Self.inBackground {
+                self?.state.withLock { $0.isQueued = false }
+                return self?.wake(isDue: true)
+            }
+        }
+    }
+
+    /// Waits for a turn, unless cancelled, and holds it until the task that `start` returns has ended.
+    private static func inBackground(_ start: () -> Task<Void, Never>?) async {
+        while await !background.enter(within: .seconds(60)) {
+            if Task.isCancelled { return }
+        }
+        defer { background.leave() }
+        await start()?.value
+    }
+
+    /// Returns the task that reads, if this call has started it.
+    @discardableResult
+    private func wake(isDue: Bool, number: Int64? = nil) -> Task<Void, Never>? {
         let starts = state.withLock { state in
             state.number = number ?? state.number
             guard state.number != nil else { return false }
@@ -86,8 +113,8 @@ package final class StatePush: Sendable {
             defer { state.isReading = true }
             return !state.isReading
         }
-        guard starts else { return }
-        Task.detached { [weak self] in
+        guard starts else { return nil }
+        return Task.detached { [weak self] in
             repeat { try? await Task.sleep(for: Self.gathering) } while await self?.push() == true
         }
     }
@@ -112,7 +139,7 @@ package final class StatePush: Sendable {
             if let wait = (before.isDue ? settling : nil).map(Self.pause) ?? reading?.recheck {
                 state.timer = Task { [weak self] in
                     try await wait()
-                    self?.wake(isDue: false)
+                    await Self.inBackground { self?.wake(isDue: false) }
                 }
             }
             return state.isReading
