@@ -43,11 +43,13 @@ def contents(stack):
     changing += "|report_(statuses|gaps|*_quarters)|customer_index*|flow_run_inputs"
     changing += "|journey_(events|conversations|customers|feed_starts)"
     changing += "|alerts|backup_runs|database_(heartbeats|rollbacks)|rollback_findings|replaced_files"
-    changing += "|health_instances|contact_batches|routed_inputs"
+    changing += "|health_instances|contact_batches|routed_inputs|web_erased_visitors"
     dump = postgres_client(stack, "pg_dump", f"--exclude-table-data=({changing})")
     # A job folds the growth of a list's batches into one row.
     batches = "SELECT id, list, position, size, sum(growth) OVER (PARTITION BY list) FROM contact_batches"
     dump += postgres_client(stack, "psql", "-Atc", batches)
+    # A restore erases a visitor again, at a later time.
+    dump += postgres_client(stack, "psql", "-Atc", "SELECT key FROM web_erased_visitors")
     return {line for line in dump.splitlines() if not re.match(r"\\(un)?restrict|SELECT pg_catalog.setval", line)}
 
 
