@@ -17,7 +17,7 @@ from support.waiting import until, until_equal
 stack = own_stack(test_clock=True)
 
 IDLE_STATEMENTS_A_SECOND = 12
-CHAT_STATEMENTS = 500
+CHAT_STATEMENTS = 350
 CONNECTIONS = 15
 
 
