@@ -64,7 +64,9 @@ export function MyBins() {
       <ul aria-label={t("myBins")}>
         {filled.map(({ id, name, takeable, label }) => (
           <li key={id}>
-            <span className="truncate">{name}</span>
+            <span className="truncate" title={name}>
+              {name}
+            </span>
             <span className="muted">{formatNumber(takeable)}</span>
             <Button size="small" aria-label={label} busy={take.busy} onClick={() => take.run(id)}>
               {t("takeNext")}
