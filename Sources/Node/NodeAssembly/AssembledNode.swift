@@ -84,6 +84,7 @@ public struct AssembledNode: Sendable {
         let founders = Task { try await check.ask(unasked, every: .seconds(2), for: nil, controlLoop) }
         let system = TandemSystem(node: node)
         let deleting = Task { await deleteData(system, configurationCache) }
+        let flushing = Task { await Allocator.flushThreadCaches(of: node.world) }
         let api = APIServer(
             APIServer.Settings(
                 host: configuration.http.endpoint.host, port: configuration.http.endpoint.port,
@@ -105,7 +106,7 @@ public struct AssembledNode: Sendable {
         let group = ServiceGroup(configuration: services)
         try await httpAddress.bind { try await group.run() }
         founders.cancel()
-        deleting.cancel()
+        for task in [deleting, flushing] { task.cancel() }
         node.membership.leave()
         await transport.stop()
         node.stop()
