@@ -31,6 +31,9 @@ test("the back-off grows until a connection has lasted to its first ping", (cont
   };
   events.start();
 
-  assert.deepEqual(Array.from({ length: 7 }, () => pauseAfter("ready")), [250, 500, 1000, 2000, 4000, 5000, 5000]);
+  assert.deepEqual(
+    Array.from({ length: 7 }, () => pauseAfter("ready")),
+    [250, 500, 1000, 2000, 4000, 5000, 5000],
+  );
   assert.equal(pauseAfter("ready", "ping"), 250);
 });
