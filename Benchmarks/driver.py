@@ -21,8 +21,9 @@ class Load:
             # A development node also prints its tokens.
             if line.startswith("{"):
                 found: dict[str, float] = json.loads(line)
-                if found["failed"]:
-                    print(f"   {found['failed']:.0f} FAILED; see {self.errors}", file=sys.stderr)
+                for name, count in sorted(found.items()):
+                    if name.startswith("failed."):
+                        print(f"   {count:.0f} FAILED: {name.removeprefix('failed.')}", file=sys.stderr)
                 return found
         tail = Path(self.errors).read_text()[-2000:]
         sys.exit(f"the load ended during '{words[0]}'; the end of {self.errors}: {tail}")

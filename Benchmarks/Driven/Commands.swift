@@ -24,7 +24,9 @@ package struct Commands: Service {
                     guard let answer = try await carryOut(words.first.map(String.init) ?? "", numbers) else {
                         throw BenchError("unknown command: \(line)")
                     }
-                    let fields = answer.map { "\"\($0.0)\":\($0.1)" }
+                    let fields = try answer.map { name, value in
+                        "\(String(decoding: try JSONEncoder().encode(name), as: UTF8.self)):\(value)"
+                    }
                     Self.write("{\(fields.joined(separator: ","))}\n", to: .standardOutput)
                 } catch {
                     Self.write("\(error)\n", to: .standardError)

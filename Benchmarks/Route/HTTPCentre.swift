@@ -15,12 +15,14 @@ final class HTTPCentre: BenchedCentre {
     private let tokens: [String: String]
     private let group: any EventLoopGroup
     private let client: APIClient
+    private let ledger: Ledger
     private let run = UInt64.random(in: .min ... .max)
     private let requests = Atomic<Int>(0)
     private let customers = Atomic<Int>(0)
     private let calls = Atomic<Int>(0)
 
-    init(servers: [String], tokens: [String: String], group: any EventLoopGroup) {
+    init(servers: [String], tokens: [String: String], group: any EventLoopGroup, ledger: Ledger) {
+        self.ledger = ledger
         (self.servers, self.tokens, self.group) = (servers, tokens, group)
         client = APIClient(servers: servers, token: nil, group: group, timeout: .seconds(10))
     }
@@ -96,6 +98,8 @@ final class HTTPCentre: BenchedCentre {
             let answer = try? await client.send(method, path, body: body.map { Array($0.utf8) }, headers: headers)
             if let answer, answer.status < 500, answer.status != 429 { return answer }
             guard ContinuousClock.now < end else { throw BenchError("\(method) \(path) had no answer for a minute") }
+            let cause = answer.map { "status \($0.status)" } ?? "no response"
+            ledger.failed("\(path.split(separator: "/").last ?? ""), retried: \(cause)")
             try await Task.sleep(for: Self.pause)
         }
     }

@@ -7,10 +7,8 @@ final class Ledger: Sendable {
         var created = 0
         var offered = 0
         var ended = 0
-        var failed = 0
         var createdToOffer: [Double] = []
         var freeToOffer: [Double] = []
-        var lastFailure: String?
     }
 
     private struct State {
@@ -21,7 +19,10 @@ final class Ledger: Sendable {
         var rung: Set<String> = []
         var freed: [Int: ContinuousClock.Instant] = [:]
         var open = 0
+        var failures: [String: Int] = [:]
     }
+
+    private static let kindLimit = 20
 
     private let state = Mutex(State())
 
@@ -78,13 +79,17 @@ final class Ledger: Sendable {
         }
     }
 
-    func failed(_ error: any Error, isOver: Bool) {
+    /// - Parameter isOver: whether no end of the conversation is to be expected.
+    func failed(_ kind: String, isOver: Bool = false) {
         state.withLock { state in
-            state.figures.failed += 1
-            state.figures.lastFailure = "\(error)"
+            let isListed = state.failures[kind] != nil || state.failures.count < Self.kindLimit
+            state.failures[isListed ? kind : "other", default: 0] += 1
             if isOver { state.open -= 1 }
         }
     }
+
+    /// Returns the failures by kind since the last call, also those before and after a phase.
+    func takeFailures() -> [String: Int] { state.withLock { exchange(&$0.failures, with: [:]) } }
 }
 
 extension Duration {

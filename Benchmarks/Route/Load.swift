@@ -15,10 +15,13 @@ final class Load: Sendable {
     private static let drainLimit = Duration.seconds(120)
 
     private let centre: any BenchedCentre
-    private let ledger = Ledger()
+    private let ledger: Ledger
     private let state = Mutex(State())
 
-    init(_ centre: any BenchedCentre) { self.centre = centre }
+    init(_ centre: any BenchedCentre, ledger: Ledger) {
+        self.centre = centre
+        self.ledger = ledger
+    }
 
     func know(customers: Int) { centre.know(customers: customers) }
 
@@ -77,7 +80,8 @@ final class Load: Sendable {
         let end = ContinuousClock.now + Self.drainLimit
         while ledger.open > 0 {
             guard ContinuousClock.now < end else {
-                throw BenchError("after two minutes \(ledger.open) conversations have not ended: \(ledger.figures)")
+                throw BenchError(
+                    "after two minutes \(ledger.open) conversations have not ended: \(ledger.takeFailures())")
             }
             try await Task.sleep(for: .milliseconds(20))
         }
@@ -91,7 +95,7 @@ final class Load: Sendable {
                 let id = try await centre.create(in: .random(in: 0..<BenchNames.queueCount))
                 ledger.created(id, asked: asked)
             } catch {
-                ledger.failed(error, isOver: true)
+                ledger.failed("create, given up: \(error)", isOver: true)
             }
         }
     }
@@ -100,7 +104,7 @@ final class Load: Sendable {
         guard ledger.rang(ring) else { return }
         Task { [self] in
             do {
-                guard try await centre.accept(ring) else { return }
+                guard try await centre.accept(ring) else { return ledger.failed("accept: the offer was over") }
                 let handle = state.withLock { $0.handle }
                 if handle > .zero { try await Task.sleep(for: handle) }
                 ledger.frees(ring.agent)
@@ -108,7 +112,7 @@ final class Load: Sendable {
                 ledger.ended(ring)
                 if state.withLock({ $0.isClosed }) { call() }
             } catch {
-                ledger.failed(error, isOver: false)
+                ledger.failed("accept or end, given up: \(error)")
             }
         }
     }
@@ -118,17 +122,19 @@ final class Load: Sendable {
 extension Load {
     /// `staff AGENTS`, `know CUSTOMERS`, `open RATE SECONDS HANDLE_SECONDS WAITING`, `closed CUSTOMERS SECONDS`.
     func carryOut(_ name: String, _ numbers: [Double]) async throws -> Commands.Answer? {
+        var figures = Ledger.Figures()
         switch (name, numbers.count) {
         case ("staff", 1): try await staff(Int(numbers[0]))
         case ("know", 1): know(customers: Int(numbers[0]))
         case ("open", 4):
-            return try await open(
+            figures = try await open(
                 rate: numbers[0], for: .seconds(numbers[1]), handle: .seconds(numbers[2]), waiting: Int(numbers[3])
-            ).answer
-        case ("closed", 2): return try await closed(Int(numbers[0]), for: .seconds(numbers[1])).answer
+            )
+        case ("closed", 2): figures = try await closed(Int(numbers[0]), for: .seconds(numbers[1]))
         default: return nil
         }
-        return Ledger.Figures().answer
+        let failures: Commands.Answer = ledger.takeFailures().map { ("failed.\($0.key)", Double($0.value)) }
+        return figures.answer + failures
     }
 }
 
@@ -136,7 +142,6 @@ extension Ledger.Figures {
     fileprivate var answer: Commands.Answer {
         var fields: Commands.Answer = [
             ("created", Double(created)), ("offered", Double(offered)), ("ended", Double(ended)),
-            ("failed", Double(failed)),
         ]
         for (name, times) in [("created_to_offer", createdToOffer), ("free_to_offer", freeToOffer)] where !times.isEmpty
         {
@@ -145,7 +150,6 @@ extension Ledger.Figures {
                 fields.append(("\(name).\(part)", sorted[min(sorted.count - 1, Int(Double(sorted.count) * share))]))
             }
         }
-        if let lastFailure { Commands.write("a failure: \(lastFailure)\n", to: .standardError) }
         return fields
     }
 }

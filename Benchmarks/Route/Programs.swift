@@ -12,10 +12,11 @@ struct Clients: AsyncParsableCommand {
 
     func run() async throws {
         let file = try Data(contentsOf: URL(filePath: tokens))
+        let ledger = Ledger()
         let centre = HTTPCentre(
             servers: servers, tokens: try JSONDecoder().decode([String: String].self, from: file),
-            group: MultiThreadedEventLoopGroup(numberOfThreads: 1))
-        try await Commands(Load(centre).carryOut).run()
+            group: MultiThreadedEventLoopGroup(numberOfThreads: 1), ledger: ledger)
+        try await Commands(Load(centre, ledger: ledger).carryOut).run()
     }
 }
 
@@ -26,6 +27,7 @@ struct Node: AsyncParsableCommand {
     @Option(help: "The node's configuration file (YAML).") var config: String
 
     func run() async throws {
-        try await DrivenNode.run(config) { Commands(Load(ActorCentre($0)).carryOut) }
+        let ledger = Ledger()
+        try await DrivenNode.run(config) { Commands(Load(ActorCentre($0, ledger), ledger: ledger).carryOut) }
     }
 }
