@@ -5,6 +5,7 @@ import httpx
 from support.api import Api, Json
 from support.centre import Centre
 from support.identity_provider import IdentityProvider
+from support.users import User
 
 
 class SignOn:
@@ -107,3 +108,17 @@ class Directory:
 
     def find(self, path: str, filter: str, **query: Json) -> list[str]:
         return [item["id"] for item in self.send("GET", path, filter=filter, **query)["Resources"]]
+
+
+def long_divisions(count: int) -> list[str]:
+    return [f"branch-{number:057}" for number in range(count)]
+
+
+def grant_by_groups(centre: Centre, user: User, divisions: list[str]) -> None:
+    """Gives an existing user further divisions by SCIM, 25 for each group."""
+    directory = Directory(centre)
+    id = directory.user(user.username)
+    for start in range(0, len(divisions), 25):
+        name = f"Group {start:03}"
+        centre.create("group-mappings", name, externalId=centre.id(name), divisions=divisions[start : start + 25])
+        directory.group(centre.id(name), id, externalId=centre.id(name))

@@ -67,12 +67,14 @@ package enum Accounts: Feature {
         registry.routes += SignOnRoutes(users: users, sessions: sessions, providers: providers).routes
         registry.routes += ClientSecretRoutes(secrets: secrets).routes
         registry.routes += TokenRoutes(secrets: secrets, tokens: tokens).routes
-        registry.routes += SCIMRoutes(store: SCIMStore(users: users, mappings: mappings), secrets: secrets).routes
+        let directory = SCIMStore(users: users, mappings: mappings)
+        registry.routes += SCIMRoutes(store: directory, secrets: secrets).routes
         registry.add(sessions.desktops)
         let embedding = EmbedRoutes(sessions: sessions)
         registry.routes += embedding.routes
         registry.frameAncestors = embedding.frameAncestors
-        registry.jobs.append(UserAgents(users: users).job)
+        registry.jobs += [UserAgents(users: users).job, directory.completion]
+        registry.startupJobs.append(SCIMStore.completionName)
         registry.backgroundTasks += [sessions.accounts.run, sessions.standbyDesktops.run, rights.custom.run]
         registry.backgroundTasks += tokens.backgroundTasks
         registry.startupSteps.append { try await setup.printLinkIfRequired(services) }

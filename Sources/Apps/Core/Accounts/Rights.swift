@@ -1,43 +1,49 @@
 import AppCore
 import JSONDocuments
 
-/// Roles and divisions, without repetitions and cut to the limits.
+/// Roles and divisions, without repetitions.
 struct Rights: Equatable, Sendable {
-    // The session cookie holds both, and browsers limit it to 4 KB.
-    private static let roleLimit = 10
-    private static let divisionLimit = 25
+    /// The most roles and divisions that one document lists. Earlier releases also cut a user's total to these.
+    static let listedLimit = (roles: 10, divisions: 25)
+    /// Every token for the cluster names a user's divisions, and so does each customer that the user creates.
+    private static let divisionLimit = 100
 
     let roles: [String]
+    /// The divisions in effect.
     let divisions: [String]
-    /// The roles and divisions beyond the limits.
-    let omitted: [String]
+    /// Also those beyond the limit.
+    let grantedDivisions: [String]
 
     init(roles: [String], divisions: [String]) {
         func distinct(_ names: [String]) -> [String] {
             var seen: Set<String> = []
             return names.filter { seen.insert($0).inserted }
         }
-        let roles = distinct(roles)
-        let divisions = divisions.contains("*") ? ["*"] : distinct(divisions)
-        self.roles = Array(roles.prefix(Self.roleLimit))
-        self.divisions = Array(divisions.prefix(Self.divisionLimit))
-        omitted = Array(roles.dropFirst(Self.roleLimit) + divisions.dropFirst(Self.divisionLimit))
+        self.roles = distinct(roles)
+        grantedDivisions = divisions.contains("*") ? ["*"] : distinct(divisions)
+        self.divisions = Array(grantedDivisions.prefix(Self.divisionLimit))
     }
 
-    func reportOmitted(of user: String, _ services: Services) {
-        guard !omitted.isEmpty else { return }
-        let problem = Problem.conflict(
-            "A user has at most \(Self.roleLimit) roles and \(Self.divisionLimit) divisions, "
-                + "so \(user) lacks \(omitted.joined(separator: ", ")).")
-        services.failures.report("some rights of a user have no effect", problem)
+    /// Tells the user and administrators which divisions have no effect. Nil if all have.
+    var warning: String? {
+        let omitted = grantedDivisions.dropFirst(Self.divisionLimit)
+        guard !omitted.isEmpty else { return nil }
+        let named = omitted.prefix(5)
+        let rest = omitted.count > named.count ? " and \(omitted.count - named.count) more" : ""
+        return """
+            This account is granted \(grantedDivisions.count) divisions, but the limit is \(Self.divisionLimit), so it \
+            has no access to \(named.joined(separator: ", "))\(rest). An administrator can grant fewer divisions, or all.
+            """
     }
+
+    static let warningRule = FieldRule(note: "Present if some granted divisions are beyond the limit.")
 
     static func rolesRule(note: String? = nil) -> FieldRule {
-        FieldRule(.identifier, note: note, standard: [], count: 0...roleLimit, unique: "", references: "roles")
+        FieldRule(.identifier, note: note, standard: [], count: 0...listedLimit.roles, unique: "", references: "roles")
     }
 
     static func divisionsRule() -> FieldRule {
-        FieldRule(.text(1...64), note: "* stands for all.", standard: [], count: 0...divisionLimit, unique: "")
+        FieldRule(.text(1...64), note: "* stands for all.", standard: [], count: 0...listedLimit.divisions, unique: "")
     }
 
     static func problems(ofDivisions divisions: [String], at pointer: String = "/divisions") -> [FieldProblem] {

@@ -12,6 +12,7 @@ struct Session: APIModel {
     static let rules = [
         "now": FieldRule(note: "The server's time, for countdowns."),
         "provider": FieldRule(note: "The identity provider that signed the user in."),
+        "rightsWarning": Rights.warningRule,
         "timeZone": FieldRule(note: "The organization's. Absent if it is UTC, or cannot be read."),
     ]
 
@@ -21,6 +22,7 @@ struct Session: APIModel {
     let divisions: [String]
     let permissions: [String]
     let provider: String?
+    let rightsWarning: String?
     let now: Date
     let timeZone: String?
 
@@ -32,6 +34,7 @@ struct Session: APIModel {
         divisions = principal.divisions
         permissions = principal.permissions
         provider = cookie?.provider
+        rightsWarning = cookie?.rightsWarning
         // Signing in must work without the cluster.
         let zone: String? = try? await withTimeLimit(.seconds(1)) { try await services.timeZoneName() }
         timeZone = zone == "UTC" ? nil : zone

@@ -83,7 +83,7 @@ final class Sessions: SessionAuthenticator {
         guard reading.isCurrent else { throw Self.unchecked }
         guard let account = reading.value, account.sessions[id] != nil else { throw Self.hasEnded }
         let cookie = try await cookie(for: account, session: id, provider: provider, checkedAt: reading.readAt)
-        call.setSessionCookie(try services.signer.sign(cookie, for: Self.purpose))
+        call.setSessionCookie(try services.signer.sign(cookie.fitted(services.permissions), for: Self.purpose))
         return cookie
     }
 
@@ -104,11 +104,12 @@ final class Sessions: SessionAuthenticator {
         let (presented, current) = try await check(text)
         // Rights that were narrowed during an outage must not reach the cookie.
         guard current.checkedAt != presented.checkedAt else { return (current.principal, nil) }
-        let isFresh = current.principal == presented.principal && current.checkedAt < presented.checkedAt + Self.renewal
+        let renewed = current.fitted(services.permissions)
+        let isFresh = renewed.principal == presented.principal && current.checkedAt < presented.checkedAt + Self.renewal
         // An instance that restarts in an outage would refuse the presented cookie, but not the new one.
-        let isSuperseded = predatesChange(presented) && !predatesChange(current)
+        let isSuperseded = predatesChange(presented) && !predatesChange(renewed)
         return (
-            current.principal, isFresh && !isSuperseded ? nil : try services.signer.sign(current, for: Self.purpose)
+            current.principal, isFresh && !isSuperseded ? nil : try services.signer.sign(renewed, for: Self.purpose)
         )
     }
 
@@ -189,6 +190,7 @@ final class Sessions: SessionAuthenticator {
         accounts.changes.mayHaveChanged(cookie.principal.id, since: cookie.checkedAt)
             || ended.mayHaveChanged(cookie.session, since: cookie.checkedAt)
             || roles.mayHaveChanged(cookie.sourceRoles ?? cookie.roles, since: cookie.checkedAt)
+            || (cookie.isAbridged == true && roles.custom.changes.hasChanges(since: cookie.checkedAt))
     }
 
     func authenticate(accessToken: String) async throws -> Principal {
@@ -231,6 +233,6 @@ final class Sessions: SessionAuthenticator {
             id: user.id, name: user.name, rights, from: .copy(rightsReadAt: checkedAt))
         return SessionCookie(
             session: session, username: user.username, roles: rights.roles, principal: principal, provider: provider,
-            checkedAt: checkedAt, userVersion: account.version)
+            checkedAt: checkedAt, userVersion: account.version, rightsWarning: rights.warning)
     }
 }

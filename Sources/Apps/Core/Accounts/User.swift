@@ -7,6 +7,7 @@ struct User: APIModel {
     static let rules = [
         "grants": FieldRule(note: "Further roles and divisions, from SCIM groups and identity providers."),
         "issuers": FieldRule(note: "The issuers of the user's linked single sign-on accounts."),
+        "rightsWarning": Rights.warningRule,
     ]
 
     let id: String
@@ -18,6 +19,7 @@ struct User: APIModel {
     let hasPassword: Bool
     let grants: [UserGrant]
     let issuers: [String]
+    var rightsWarning: String?
 
     /// The rights from all sources.
     var allRights: Rights { rights(adding: grants) }
@@ -78,10 +80,12 @@ struct StoredUser {
         let columns: Columns = try row.json("json")
         version = columns.version
         passwordHash = try row.optional("password_hash")
-        user = User(
+        var user = User(
             id: columns.id, username: columns.username, name: columns.name, roles: columns.roles,
             divisions: columns.divisions, disabled: columns.disabled, hasPassword: passwordHash != nil,
             grants: columns.grants, issuers: columns.issuers)
+        user.rightsWarning = user.allRights.warning
+        self.user = user
     }
 
     var tag: String { "\"\(version)\"" }

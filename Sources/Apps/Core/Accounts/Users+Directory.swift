@@ -34,10 +34,9 @@ extension Users {
     }
 
     func grant(_ rights: Rights, to id: String, from source: String, in transaction: Transaction) async throws {
-        rights.reportOmitted(of: id, services)
         try await transaction.query(
             """
-            INSERT INTO user_grants VALUES (\(id), \(source), \(rights.roles), \(rights.divisions))
+            INSERT INTO user_grants VALUES (\(id), \(source), \(rights.roles), \(rights.grantedDivisions))
             ON CONFLICT (user_id, source) DO UPDATE SET roles = excluded.roles, divisions = excluded.divisions
             """)
     }

@@ -118,7 +118,9 @@ struct Users: Sendable {
     ) async throws -> StoredUser? {
         Self.changed?.ids.withLock { _ = $0.insert(id) }
         let new = try await find(id: id, in: transaction)?.user
-        new?.allRights.reportOmitted(of: id, services)
+        if let warning = new?.rightsWarning {
+            services.failures.report("some rights of a user have no effect", Problem.conflict("\(id): \(warning)"))
+        }
         let version = try await AuditLog.record(
             kind: "users", id: id, before: old?.json(),
             after: new?.json().setting("passwordChanged", to: passwordChanged ? true : nil), by: author,

@@ -4,7 +4,7 @@ import contextlib
 
 import pytest
 
-from support.accounts import ApiClient
+from support.accounts import ApiClient, grant_by_groups, long_divisions
 from support.api import Api, refused
 from support.centre import Centre
 from support.visitor import message
@@ -164,3 +164,16 @@ def test_a_restart_in_the_outage_forgets_no_recent_withdrawal(stack, site, postg
             refused(moved.visitor.api.request("POST", "/widget/messages", message("No")), 503)
             assert chat.agent.api.get("/session")["roles"] == ["agent"]
             chat.visitor.api.post("/widget/messages", message("Yes"))
+
+
+def test_an_instance_that_starts_in_the_outage_admits_an_agent_with_many_divisions(centre, postgres, start_instance):
+    agent, divisions = centre.agent("Ann", centre.queue()), long_divisions(99)
+    grant_by_groups(centre, agent, divisions)
+    agent.go_on_queue()
+
+    with postgres.stopped():
+        api = Api(start_instance().url)
+        api.http.cookies = agent.api.http.cookies
+        session = api.get("/session")
+
+    assert (session["roles"], session["divisions"][:25]) == (["agent"], [centre.division, *divisions[:24]])

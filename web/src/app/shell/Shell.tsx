@@ -12,7 +12,7 @@ import {
   owns,
   useEventStream,
 } from "../../shared/shell";
-import { CommandPalette, useCommands } from "../../shared/ui";
+import { Banner, CommandPalette, useCommands } from "../../shared/ui";
 import { GalleryPage } from "../gallery/GalleryPage";
 import { Rail } from "./Rail";
 import { t } from "./texts";
@@ -27,6 +27,7 @@ interface ShellProps {
 /** The frame around every page of a signed-in user. It holds the tab's event stream and phone. */
 export function Shell({ areas, allAreas }: ShellProps) {
   useEventStream();
+  const { rightsWarning } = useSession();
 
   const frame = (
     <div className="shell">
@@ -36,6 +37,11 @@ export function Shell({ areas, allAreas }: ShellProps) {
       <Rail areas={areas} />
       <main className="shell-content" tabIndex={-1}>
         <ConnectionBanner />
+        {rightsWarning && (
+          <Banner tone="warning" flush>
+            {rightsWarning}
+          </Banner>
+        )}
         <CallStrip />
         <CurrentPage areas={areas} allAreas={allAreas} />
       </main>

@@ -6239,6 +6239,7 @@ export type Session = {
   now: string;
   permissions: string[];
   provider?: string | null;
+  rightsWarning?: string | null;
   roles: string[];
   timeZone?: string | null;
   user: SessionUser;
@@ -7353,6 +7354,7 @@ export type User = {
   id: string;
   issuers: string[];
   name: string;
+  rightsWarning?: string | null;
   roles: string[];
   username: string;
 };

@@ -60,7 +60,9 @@ struct EmbedRoutes: Sendable {
             _ = try await desktop(request.desktop)
             session = try await sessions.check(call.sessionCookie ?? "").current.limitedToDesktop(services.permissions)
         }
-        let token = EmbedToken(desktop: request.desktop, session: session, expires: services.now + EmbedToken.lifetime)
+        let token = EmbedToken(
+            desktop: request.desktop, session: session.fitted(services.permissions),
+            expires: services.now + EmbedToken.lifetime)
         return EmbedGrant(
             token: try token.text(services), expiresAt: token.expires,
             session: await Session(session.principal, cookie: session, services))

@@ -90,7 +90,7 @@ struct AccountLinks: Sendable {
             """)
         guard let user = try rows.first.map(StoredUser.init)?.user,
             let grant = user.grants.first(where: { $0.source == source }),
-            grant.roles == rights.roles, grant.divisions == rights.divisions, rights.omitted.isEmpty
+            grant.roles == rights.roles, grant.divisions == rights.grantedDivisions
         else { return nil }
         let name = claims.text(provider.nameClaim)?.cleaned ?? user.name
         return name == user.name || user.grants.contains { $0.source == UserGrant.scim } ? user : nil

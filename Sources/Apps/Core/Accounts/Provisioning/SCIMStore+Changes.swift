@@ -62,6 +62,31 @@ extension SCIMStore {
         }
     }
 
+    static let completionName = "accounts.completeGrants"
+
+    /// Derives the grants again that an earlier release may have cut short.
+    var completion: JobKind {
+        JobKind(Self.completionName, .atLeastOnce(attempts: 20)) { _ in
+            try await completeGrants()
+            return .done
+        }
+    }
+
+    private func completeGrants() async throws {
+        let rows = try await users.services.database.query(
+            """
+            SELECT user_id FROM user_grants WHERE source = \(UserGrant.scim) AND (
+                cardinality(roles) = \(Rights.listedLimit.roles)
+                OR cardinality(divisions) = \(Rights.listedLimit.divisions))
+            """)
+        let ids: [String] = try rows.map { try $0.get("user_id") }
+        // Short transactions, because each holds up all changes of users.
+        for start in stride(from: 0, to: ids.count, by: 100) {
+            let batch = Array(ids[start...].prefix(100))
+            try await users.exclusively { try await updateGrants(of: batch, by: .accounts, in: $0) }
+        }
+    }
+
     private func changing<Value>(
         _ type: ResourceType, _ body: (Transaction) async throws -> Value
     ) async throws -> Value {

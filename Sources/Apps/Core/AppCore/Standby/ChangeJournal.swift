@@ -48,6 +48,8 @@ package final class ChangeJournal: Sendable {
         state.withLock { max($0.times[key] ?? .distantPast, $0.times[nil] ?? .distantPast) >= time }
     }
 
+    package func hasChanges(since time: Date) -> Bool { state.withLock { $0.times.values.contains { $0 >= time } } }
+
     private static func times(of changes: [Change]) -> [String?: Date] {
         Dictionary(changes.map { ($0.key, $0.time) }) { max($0, $1) }
     }

@@ -34,6 +34,7 @@ export function UserGrants({ user, roles, onUnlinked }: { user: User; roles: Rol
   );
   return (
     <Section title={t("grants")} description={t("grantsDescription")}>
+      {user.rightsWarning && <Banner tone="warning">{user.rightsWarning}</Banner>}
       {rows.length > 0 && <Table label={t("grants")} columns={columns} rows={rows} />}
       {user.issuers.length > 0 && (
         <Banner tone="neutral" action={unlink}>
