@@ -219,6 +219,7 @@ public struct AssembledNode: Sendable {
             logger.error("shard \(shard) has too much work to reconcile with shard \(lost); raise the version floor")
         }
         node.unreadable = { [logger] in logger.error("\($0.description)") }
+        node.dataLost = { [logger] in logger.error("data is lost: \($0)") }
         connect(storage, to: &node)
         node.announceRefused = { [logger] reason in
             logger.warning("the registry does not take what this node says of itself: \(reason)")

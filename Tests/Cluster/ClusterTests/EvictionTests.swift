@@ -7,6 +7,13 @@ import Testing
 
 /// Ended entities on disk. The simulator adds replication, crashes and shard moves.
 @Suite struct EvictionTests {
+    final class Losses: Sendable {
+        let texts = Mutex<[String]>([])
+    }
+
+    static let heldBytes = 800_000
+
+    let losses = Losses()
     let n1 = NodeID("n1")
     let shard = ShardID(0)
     let snapshotStorage = DiskSnapshotStorage()
@@ -15,18 +22,22 @@ import Testing
     let other: EntityID
 
     init() {
-        cluster = Self.cluster(snapshotStorage, format: .newest)
+        cluster = Self.cluster(snapshotStorage, format: .newest, losses: losses)
         (ended, other) = (cluster.counter(on: NodeID("n1")), cluster.counter(on: NodeID("n1"), skip: 1))
         cluster.call(.add(100), ended)
     }
 
-    static func cluster(_ snapshotStorage: DiskSnapshotStorage, format: FormatVersion) -> TestCluster {
+    static func cluster(
+        _ snapshotStorage: DiskSnapshotStorage, format: FormatVersion, losses: Losses = Losses()
+    ) -> TestCluster {
         TestCluster(nodes: 2, shardCount: 2, format: format, snapshotStorage: snapshotStorage) { settings in
             settings.table = MethodTable()
             settings.table.register(EndingCounter.self)
             settings.history.evictAfter = .seconds(2)
             settings.history.retention = .seconds(1_000)
             settings.history.partBytes = 1
+            settings.history.heldBytes = heldBytes
+            settings.dataLost = { text in losses.texts.withLock { $0.append(text) } }
         }
     }
 

@@ -67,6 +67,8 @@ public final class ClusterNode: Sendable {
         public var recoveryPostponed: @Sendable (_ shard: ShardID, _ lost: ShardID) -> Void = { _, _ in }
         /// Called when a shard that this node leads cannot load an entity, at most every five minutes for each.
         public var unreadable: @Sendable (UnreadableEntity) -> Void = { _ in }
+        /// Called with a text for the operator whenever this node gives up data because of a lost archive file.
+        public var dataLost: @Sendable (String) -> Void = { _ in }
         /// Called for each traced call that this node serves, before the reply is sent and as far as ``TraceLimit``
         /// allows.
         public var traced: @Sendable (TracedCall) -> Void = { _ in }
@@ -317,6 +319,7 @@ extension ClusterNode {
         case .archive(let part): keep(part, of: source)
         case .load(let entity, let location): load(entity, at: location, for: source)
         case .unreadable(let entity): settings.unreadable(UnreadableEntity(entity: entity, shard: source))
+        case .dataLost(let text): settings.dataLost(text)
         case .moved(let entity): shard(source)?.enter { $0.input { $0.serveWaiting(for: entity, at: $1) } }
         case .continueSnapshot: reenter(to: source) { $0.continueSnapshot() }
         case .continueSnapshotLater: reenterAfterPause(to: source) { core, _ in core.continueSnapshot() }

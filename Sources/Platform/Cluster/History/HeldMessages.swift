@@ -5,12 +5,27 @@ struct HeldMessages {
     /// A stream stops at the message that would exceed this, and its sender retries. Messages for unreadable entities
     /// do not count: they would take the same memory in the sender's outbox, together with all that follow them.
     static let limit = 10_000
+    /// The messages of each command that an entity keeps even beyond ``HistorySettings/heldBytes``. A flood thus
+    /// displaces neither another entity's messages nor a rare command, such as one that an erasure waits for.
+    private static let reservedPerCommand = 100
 
     private(set) var byTarget: [EntityID: ArraySlice<StreamMessage>] = [:]
     private(set) var count = 0
+    private var bytes = 0
     /// The sum of the payloads' hashes.
     private(set) var hash: UInt64 = 0
     var messages: [StreamMessage] { byTarget.sorted { $0.key < $1.key }.flatMap(\.value) }
+
+    func hasRoom(for message: StreamMessage, within byteLimit: Int) -> Bool {
+        if bytes < byteLimit { return true }
+        var alike = 0
+        for held in byTarget[message.target, default: []]
+        where held.method == message.method && held.payload.first == message.payload.first {
+            alike += 1
+            if alike == Self.reservedPerCommand { return false }
+        }
+        return true
+    }
 
     mutating func apply(_ change: HistoryChange, stubs: StubTable) {
         switch change {
@@ -27,6 +42,7 @@ struct HeldMessages {
             if byTarget[entity]?.isEmpty == true { byTarget[entity] = nil }
             hash &-= StableHash.of(message.payload)
             count -= 1
+            bytes -= HistoryChange.hold(message).size
         case .evict, .restore, .delete: break
         }
     }
@@ -35,6 +51,7 @@ struct HeldMessages {
         byTarget[message.target, default: []].append(message)
         hash &+= StableHash.of(message.payload)
         count += 1
+        bytes += HistoryChange.hold(message).size
     }
 }
 

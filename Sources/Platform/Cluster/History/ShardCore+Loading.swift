@@ -18,6 +18,13 @@ extension ShardCore {
         return state.history.stubs.count > 0 && cells[entity] == nil && state.history.stubs[entity] != nil
     }
 
+    /// Refusing the message instead would stop its stream for all entities, and fill the sender's memory.
+    func mustDiscard(_ message: StreamMessage) -> Bool {
+        guard overlay.format >= .v25, overlay.unreadable.contains(message.target), let history = settings.history
+        else { return false }
+        return !overlay.held.hasRoom(for: message, within: history.heldBytes)
+    }
+
     func hasWaitingInput(_ entity: EntityID) -> Bool {
         waiting.byEntity[entity] != nil || overlay.held.byTarget[entity] != nil
     }

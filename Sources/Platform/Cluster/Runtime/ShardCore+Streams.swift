@@ -229,6 +229,12 @@ extension ShardCore {
             return append(record, releases: [])
         }
         guard isOffline(message.target) else { return deliver(message, in: record) }
+        if mustDiscard(message) {
+            // Followers see only that the stream has advanced, so they need not know what is unreadable.
+            let cause = UnreadableEntity(entity: message.target, shard: settings.id)
+            effects.append(.dataLost("a message is discarded, because too many are held and \(cause)"))
+            return append(record, releases: [])
+        }
         record.history = [.hold(message)]
         append(record, releases: [])
         // The local messages may stem from `serveWaiting`, which is not reentrant.

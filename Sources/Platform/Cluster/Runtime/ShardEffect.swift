@@ -19,6 +19,8 @@ enum ShardEffect {
     case load(EntityID, Stub.Location)
     /// No reachable replica can read this evicted entity.
     case unreadable(EntityID)
+    /// The leader has given up data. The text is for the operator.
+    case dataLost(String)
     /// An eviction, restore or deletion is committed, or a message is held: call
     /// ``ShardCore/serveWaiting(for:at:)``.
     case moved(EntityID)
