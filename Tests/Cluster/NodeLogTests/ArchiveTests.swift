@@ -69,6 +69,40 @@ import Testing
         #expect(try store.missing(group: Self.group, of: 0..<UInt64(count) + 1) == UInt64(count))
     }
 
+    @Test(arguments: [true, false])
+    func `a replaced file keeps its intact blocks, and marks a gap only if it has one`(isDamaged: Bool) throws {
+        let (disk, parts) = (MemoryDisk(), Parts(8))
+        var store = store(parts, on: disk)
+        var reader = ArchiveReader(disk)
+        func read(_ owner: String) throws -> [ArchivedEntry] {
+            try reader.newest(500, of: owner, group: Self.group, parts: 0..<8)
+        }
+        #expect(try read(ArchiveStore.gapOwner).isEmpty)
+        let name = try #require(try store.names(group: Self.group).first)
+        let content = try #require(disk.files[name.path(in: Self.group)])
+        if isDamaged { content.bytes[100] ^= 1 }
+        try store.quarantine(name, group: Self.group)
+
+        let gap = try store.replace(0, group: Self.group, at: 5)
+        #expect(gap == (isDamaged ? ArchivePlace(time: 5, number: 7) : nil))
+        #expect(try read(ArchiveStore.gapOwner).first?.place == gap)
+        #expect(try (read("cust-0") == parts.entries(of: "cust-0")) != isDamaged)
+        #expect(try read("cust-8") == parts.entries(of: "cust-8"))
+        try store.verify(name, group: Self.group)
+    }
+
+    @Test func `the mark of a lost part outlasts a merge, and a present part is not replaced`() throws {
+        let disk = MemoryDisk()
+        var store = store(Parts(7), on: disk)
+        for part: UInt64 in [6, 7] { _ = try store.replace(part, group: Self.group, at: 5) }
+        while store.tidy(group: Self.group) {}
+        #expect(try store.names(group: Self.group).count == 1)
+        var reader = ArchiveReader(disk)
+        let marks = try reader.newest(9, of: ArchiveStore.gapOwner, group: Self.group, parts: 0..<8)
+        #expect(marks.map(\.place.number) == [7])
+        try expect(Parts(7), on: disk)
+    }
+
     @Test func `old parts are let go, and what remains is read alone`() throws {
         let disk = MemoryDisk()
         let parts = Parts(20)

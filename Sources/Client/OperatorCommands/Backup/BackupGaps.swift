@@ -19,7 +19,7 @@ struct BackupGaps {
     func warning(for backup: String) -> String? {
         guard !ids.isEmpty else { return nil }
         let shown = ids.sorted().prefix(Self.shownLimit).joined(separator: ", ")
-        return "\(backup) lacks customers or conversations that no replica could read, such as \(shown). "
+        return "\(backup) lacks data that no replica could read, such as \(shown). "
             + "\(backup)\(Self.suffix) lists all \(ids.count). The rest can be restored; keep an older backup for these."
     }
 }

@@ -68,6 +68,8 @@ enum BackupRoutes {
         let unreadable = UnreadableItems(isStrict: request.query["skipUnreadable"] != "true")
         let reader = BackupReader(services.system) { try unreadable.add($0) }
         let (records, next) = try await reader.page(after: place ?? .start)
+        // On the last page, because reading the others may have uncovered a gap.
+        if next == nil { for gap in try await services.node.archiveGaps() { try unreadable.add(gap) } }
         // Read after the records, since the version floor may have risen meanwhile.
         let format = services.node.format
         let items = records.map { view($0, format) }

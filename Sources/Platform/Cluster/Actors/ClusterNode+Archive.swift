@@ -101,13 +101,17 @@ extension ClusterNode {
     public func archived(
         _ limit: Int, of entity: EntityID, before place: ArchivePlace = .end
     ) async throws -> [ArchivedEntry] {
-        let shard = settings.map.shard(of: entity)
         let page = ArchivePage(entity, before: place, count: limit)
+        return try await entries(.archived(page), of: settings.map.shard(of: entity))
+    }
+
+    /// Returns the reply of the first replica that can serve the request, starting with the leader.
+    func entries(_ request: NodeRequest, of shard: ShardID) async throws -> [ArchivedEntry] {
         let leader = leader(of: shard)
         var failure = CallError.notExecuted(.notConnected)
         for peer in [leader].compactMap(\.self) + map.replicas(of: shard).filter({ $0 != leader }) {
             do {
-                if let entries = Self.entries(try await ask(.archived(page), of: peer)) { return entries }
+                if let entries = Self.entries(try await ask(request, of: peer)) { return entries }
             } catch let error as CallError {
                 failure = error
             }
@@ -178,8 +182,7 @@ extension ClusterNode {
                 } catch {
                     // The caller tries another replica. Archive repair fetches the missing file for this one.
                     complete(Self.answer(nil))
-                    guard case .damaged(let name) = error else { return }
-                    snapshotStorage.run { $0.quarantine(name, group: source.number) }
+                    snapshotStorage.run { [error] in $0.noteFailedRead(error, group: source.number) }
                 }
             }
         }

@@ -93,6 +93,8 @@ extension ClusterNode {
         case .historyEntry(let shard, let entry, let isIdle): readHistory(entry, isIdle: isIdle, of: shard, respond)
         case .salvage(let shard, let part, let entries):
             salvage(entries, part: part, of: shard) { respond(Self.answer($0)) }
+        case .remains(let shard, let part): reportRemains(of: part, in: shard, respond)
+        case .gaps(let shard): readGaps(of: shard) { respond(Self.answer($0)) }
         case .progress(let shard):
             confirmDelivered(shard) { progress in
                 var writer = ByteWriter()

@@ -35,6 +35,10 @@ enum NodeRequest: WireValue, Equatable {
     case heldMessages(method: UInt16, tag: UInt8)
     /// The readable states in a part that may be damaged: an optional list of ``ArchivedEntry``. Format 25.
     case salvage(ShardID, part: UInt64, entries: ClosedRange<UInt64>)
+    /// Whether the node lacks a part of the journeys or the feed: one byte if it does. Format 25.
+    case remains(ShardID, part: UInt64)
+    /// The marks of the gaps in a shard's journeys: an optional list of ``ArchivedEntry``. Format 25.
+    case gaps(ShardID)
     /// Whether the soft messages with these numbers have arrived: a ``SoftReceipt``. Format 25.
     case softReceipt(Range<UInt64>, sender: NodeID)
     /// The number of the entity's shard, or no bytes if the node's directory lacks it. Format 25.
@@ -49,7 +53,7 @@ enum NodeRequest: WireValue, Equatable {
             .v23
         case .feedHeads, .feed: .v24
         case .historyEntry(_, _, let isIdle): isIdle ? .v25 : .v24
-        case .heldMessages, .salvage, .softReceipt, .directoryEntry, .pinUsedIDs: .v25
+        case .heldMessages, .salvage, .remains, .gaps, .softReceipt, .directoryEntry, .pinUsedIDs: .v25
         }
     }
 
@@ -101,6 +105,13 @@ enum NodeRequest: WireValue, Equatable {
             writer.write(UInt8(35))
             writer.write(shard.number)
             for number in [part, entries.lowerBound, entries.upperBound] { writer.write(number) }
+        case .remains(let shard, let part):
+            writer.write(UInt8(36))
+            writer.write(shard.number)
+            writer.write(part)
+        case .gaps(let shard):
+            writer.write(UInt8(37))
+            writer.write(shard.number)
         case .softReceipt(let numbers, let sender):
             writer.write(UInt8(40))
             writer.write(numbers.lowerBound)
@@ -139,6 +150,8 @@ enum NodeRequest: WireValue, Equatable {
             let (shard, part) = (ShardID(try reader.read(UInt32.self)), try reader.read(UInt64.self))
             let (first, last) = (try reader.read(UInt64.self), try reader.read(UInt64.self))
             self = .salvage(shard, part: part, entries: first...max(first, last))
+        case 36: self = .remains(ShardID(try reader.read(UInt32.self)), part: try reader.read(UInt64.self))
+        case 37: self = .gaps(ShardID(try reader.read(UInt32.self)))
         case 40:
             let (first, end) = (try reader.read(UInt64.self), try reader.read(UInt64.self))
             self = .softReceipt(first..<max(first, end), sender: NodeID(try reader.readString()))

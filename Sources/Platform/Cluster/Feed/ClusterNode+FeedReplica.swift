@@ -30,9 +30,7 @@ extension ClusterNode {
                     } catch {
                         complete(.unavailable)
                         // Archive repair then fetches the file from another replica.
-                        if case .damaged(let name) = error {
-                            snapshotStorage.run { $0.quarantine(name, group: query.shard) }
-                        }
+                        snapshotStorage.run { [error] in $0.noteFailedRead(error, group: query.shard) }
                     }
                 }
             }

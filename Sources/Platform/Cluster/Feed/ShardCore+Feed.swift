@@ -34,6 +34,20 @@ extension ShardCore {
         append(ShardRecord(time: now(clock), cause: .feedExpiry(before: cutoff)), releases: [])
     }
 
+    /// Logs the expiry of all events up to the end of a part that no replica has. Returns false if it logs nothing.
+    func expireFeed(throughLost part: UInt64, at clock: Instant) -> Bool {
+        guard isLeading, state.feed.parts.contains(part) else { return false }
+        let end = state.feed.partEnds[Int(part - state.feed.parts.lowerBound)]
+        let cutoff = Instant(microseconds: end.time.microseconds + 1)
+        for entry in pending { if case .feedExpiry(let other) = entry.record.cause, other >= cutoff { return false } }
+        append(ShardRecord(time: now(clock), cause: .feedExpiry(before: cutoff)), releases: [])
+        effects.append(
+            .dataLost(
+                "no replica has a feed file of shard \(settings.id.number) whole, so its events up to log index "
+                    + "\(end.index) expire now. Consumers that have not read them get 410"))
+        return true
+    }
+
     /// The end of this replica's feed, or nil while it has none.
     var feedHead: EventPosition.Place? {
         state.format >= .v24 ? EventPosition.Place(epoch: state.epoch, index: state.feed.head) : nil

@@ -4,11 +4,14 @@ internal import Primitives
 /// Rebuilding a part with entities' states that no replica has whole, so that it does not block a snapshot transfer.
 ///
 /// The new part has every entry that any replica can read. A gap hides nothing, because the entity's stub remains and
-/// reports it as unreadable. Journeys and the feed have no such record, so their parts are never rebuilt.
+/// reports it as unreadable. Journeys and the feed have no such record, so their parts are given up instead.
 extension ClusterNode {
     /// Completes with false if the part cannot be rebuilt now.
     func rebuild(_ part: UInt64, of shard: Shard, _ complete: @escaping @Sendable (Bool) -> Void) {
         guard format >= .v25, let storage = world.snapshotStorage else { return complete(false) }
+        if [.entities, .feed].contains(ArchiveSeries(part: part)) {
+            return survivingHosts(of: shard.id) { [self] in giveUp(part, of: shard, hosts: $0[...], complete) }
+        }
         shard.enter { [self] shard in
             let (source, history) = (shard.id, shard.history)
             guard

@@ -25,6 +25,11 @@ extension SnapshotFiles {
         lacking.insert(group)
     }
 
+    mutating func noteFailedRead(_ error: ArchiveError, group: UInt32) {
+        if case .damaged(let name) = error { quarantine(name, group: group) }
+        noteBlocked(group)
+    }
+
     mutating func noteBlocked(_ group: UInt32) {
         lacking.insert(group)
         blocked.insert(group)

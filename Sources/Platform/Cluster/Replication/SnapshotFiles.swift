@@ -44,7 +44,7 @@ public struct SnapshotFiles {
     var retained: [UInt32: [ArchiveSeries: UInt64]] = [:]
     /// Groups of which a part was needed and could not be read.
     var lacking: Set<UInt32> = []
-    /// Groups whose snapshot transfer or move waits for a missing part.
+    /// Groups in which a snapshot transfer, a move or a read of journeys or the feed waits for a missing part.
     var blocked: Set<UInt32> = []
     /// At most one incoming transfer for each group. A newer one replaces it.
     private var receivers: [UInt32: (mark: StoredMark, receiver: SnapshotReceiver)] = [:]

@@ -112,7 +112,8 @@ public struct ArchiveReader {
             guard name.first <= next else { throw .missing(part: next) }
             next = name.parts.upperBound
             // A file's name determines its entries, so a file that is known to lack the owner need not be opened.
-            if let file = known[group]?[name], !file.directory.mayHold(owner) {
+            // Only the mark of a gap can be new.
+            if owner != ArchiveStore.gapOwner, let file = known[group]?[name], !file.directory.mayHold(owner) {
                 files[name] = file
                 continue
             }

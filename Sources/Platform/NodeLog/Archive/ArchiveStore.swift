@@ -147,6 +147,10 @@ public struct ArchiveStore {
         return step()
     }
 
+    func isMerging(into name: ArchiveName, group: UInt32) -> Bool {
+        lanes.contains { $0.merge?.name == name && $0.merge?.group == group }
+    }
+
     /// One step on the lowest level that has work; false where none has.
     private mutating func step() -> Bool {
         for level in lanes.indices {
