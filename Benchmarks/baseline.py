@@ -22,7 +22,8 @@ def compare(measure: Callable[[Path], Figures], folder: Path, programs: list[str
     base = os.environ.get("BASE")
     folders = {"this build": folder}
     if base:
-        folders[base] = [program_of(base, name) for name in programs][0].parent
+        built = os.environ.get("BASE_PROGRAMS")
+        folders[base] = Path(built) if built else [program_of(base, name) for name in programs][0].parent
     results: dict[str, list[Figures]] = {side: [] for side in folders}
     for number in range(1, rounds + 1):
         for side, path in folders.items():

@@ -35,6 +35,7 @@ class Cluster:
     """Three nodes on loopback ports."""
 
     names = ("n1", "n2", "n3")
+    needed = ("tandem-node", "tandemctl", "tandem-lab")
     sample = "cluster-config/three-nodes"
     centre = "cluster-config/sample-centre.yaml"
     # Small, so that nodes come back from snapshots, and the log behind them is cut.
@@ -70,7 +71,7 @@ class Cluster:
 
     def prepare(self):
         """Everything of an earlier run is removed; nothing else in the folder is."""
-        for name in ("tandem-node", "tandem-lab", "tandemctl"):
+        for name in self.needed:
             if not os.access(self.program(name), os.X_OK):
                 raise Failed(f"{self.program(name)} is not there: build it with `swift build -c release`, "
                              "or name its folder with --bin")
