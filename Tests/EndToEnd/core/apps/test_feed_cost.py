@@ -46,6 +46,7 @@ def test_a_development_stack_is_ready_when_its_consumers_run(stack):
     assert set(consumer_states(stack.admin).values()) == {"consuming"}
 
 
+@pytest.mark.main_path
 def test_idling_and_a_chat_stay_within_their_statements(stack, centre):
     """The allowance for polling grows with the time taken, so a slow machine passes too."""
     queue = centre.queue(afterContactWork="none")
@@ -74,6 +75,7 @@ def test_idling_and_a_chat_stay_within_their_statements(stack, centre):
     assert busy.count() <= allowed, Counter(busy.matching())
 
 
+@pytest.mark.main_path
 def test_concurrent_chats_stay_within_their_connections(stack, centre):
     """The sizes of the pools give this bound, so it holds at any speed."""
     sessions = "SELECT count(*) FROM pg_stat_activity WHERE application_name LIKE 'tandem-apps%'"

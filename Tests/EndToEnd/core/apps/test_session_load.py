@@ -3,11 +3,14 @@
 import re
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from support.api import Api, refused
 from support.statements import Statements
 from support.users import COOKIE, PASSWORD
 
 
+@pytest.mark.main_path
 def test_a_sign_out_costs_no_statement_for_the_other_sessions(stack, centre):
     leaving, *staying = [centre.user(f"Clerk {number}", ["supervisor"]) for number in range(12)]
     tab, *other_tabs = [centre.connect(user) for user in (leaving, *staying)]

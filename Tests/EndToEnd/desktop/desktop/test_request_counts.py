@@ -3,6 +3,7 @@
 import json
 import time
 
+import pytest
 from playwright.sync_api import expect
 
 from support.desktop_page import DesktopPage
@@ -60,6 +61,7 @@ def open_desktop(centre, people, queue):
     return desktop, traffic
 
 
+@pytest.mark.main_path
 def test_an_idle_desktop_makes_three_requests_in_two_minutes_and_still_follows_its_queues(centre, people):
     queue = centre.queue()
     desktop, traffic = open_desktop(centre, people, queue)
@@ -77,6 +79,7 @@ def test_an_idle_desktop_makes_three_requests_in_two_minutes_and_still_follows_i
     expect(desktop.page.get_by_role("list", name="My queues")).to_contain_text("1 waiting")
 
 
+@pytest.mark.main_path
 def test_a_chat_of_ten_messages_reads_nothing_between_its_start_and_its_end(centre, people):
     queue = centre.queue(wrapUpCodes=[centre.wrap_up_code("Solved")])
     desktop, agent = open_desktop(centre, people, queue)
