@@ -79,3 +79,20 @@ def test_the_warning_of_a_failed_poll_stays_during_the_next(work, claim, people,
     page.unroute_all(behavior="wait")
     tasks.refresh()
     expect(warning).to_be_hidden()
+
+
+def test_a_list_warns_of_unreadable_items_until_the_user_leaves_it(work, claim, people, sue):
+    def with_gap(route):
+        route.fulfill(json=route.fetch().json() | {"unreadable": ["lost"]})
+
+    work.item(claim, "Readable claim")
+    page = people.signed_in(sue, "/tasks")
+    item, warning = page.get_by_role("link", name="Readable claim"), page.get_by_text("stored data is damaged")
+    expect(item).to_be_visible()
+    expect(warning).to_be_hidden()
+
+    page.route(lambda url: "/workitems?" in url, with_gap, times=1)
+    expect(warning).to_be_visible()
+
+    item.click()
+    expect(warning).to_be_hidden()

@@ -10,6 +10,7 @@ import {
   NoAreasPage,
   NotFoundPage,
   owns,
+  UnreadableBanner,
   useEventStream,
 } from "../../shared/shell";
 import { Banner, CommandPalette, useCommands } from "../../shared/ui";
@@ -37,6 +38,7 @@ export function Shell({ areas, allAreas }: ShellProps) {
       <Rail areas={areas} />
       <main className="shell-content" tabIndex={-1}>
         <ConnectionBanner />
+        <UnreadableBanner />
         {rightsWarning && (
           <Banner tone="warning" flush>
             {rightsWarning}

@@ -4,7 +4,7 @@ export { ApiError, errorMessage, hasStatus, isTemporary } from "./error";
 export { logError, logUncaughtErrors } from "./errorReports";
 export { type CloudEvent, connectionState, events, type ServerEvent } from "./events";
 export { readAllowed, readKind, readList, useList } from "./lists";
-export { isDegraded, outdatedLoads } from "./outage";
+export { hasUnreadableItems, isDegraded, outdatedLoads } from "./outage";
 export { type ListPage, largestPage, readPages } from "./pages";
 export { PushedDocument } from "./pushes";
 export { basePath, type RequestOptions, randomId, request, type Versioned } from "./request";

@@ -1,5 +1,6 @@
 import { Store } from "../state";
 import { ApiError } from "./error";
+import { hasUnreadableItems } from "./outage";
 import { bearerToken, expireSession, sessionState } from "./sessionState";
 
 export const basePath = "/api/v1";
@@ -79,6 +80,7 @@ async function sendWithRetries<T>(
     const { finished } = passwordChanges;
     const reply = await sendOnce(url, init, options.signal);
     if (reply.status >= 200 && reply.status < 300) {
+      if (omitsItems(reply.body)) hasUnreadableItems.set(true);
       // A proxy that compresses the response makes its tag weak, and `If-Match` needs the strong one.
       return { data: reply.body as T, etag: reply.headers.get("ETag")?.replace(/^W\//, "") };
     }
@@ -96,6 +98,11 @@ async function sendWithRetries<T>(
     const spread = Math.min(requested, maxRetryAfterMs) * (1 + Math.random() / 2);
     await new Promise((resolve) => setTimeout(resolve, Math.max(delay, spread)));
   }
+}
+
+function omitsItems(body: unknown): boolean {
+  const { items, unreadable } = (body ?? {}) as Record<string, unknown>;
+  return Array.isArray(items) && Array.isArray(unreadable) && unreadable.length > 0;
 }
 
 export function buildUrl(template: string, { path = {}, query = {} }: RequestParts): string {

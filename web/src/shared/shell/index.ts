@@ -7,4 +7,5 @@ export { NoAccessPage, NoAreasPage, NotFoundPage } from "./MessagePages";
 export { passwordLength, passwordProblem } from "./password";
 export { RailButton } from "./RailButton";
 export { sectionedArea } from "./sectionedArea";
+export { UnreadableBanner } from "./UnreadableBanner";
 export { useEventStream } from "./useEventStream";

@@ -4,6 +4,7 @@ export const t = defineTexts({
   goTo: "Go to {area}",
 
   outdated: "The server is busy, so parts of this page are out of date. They will update by themselves.",
+  unreadable: "Some records were left out on this page because their stored data is damaged. Tell your administrator.",
   reconnecting: "Connection lost. Reconnecting… Your drafts are safe.",
   degraded:
     "The database is unavailable. Text in open web chats still works, and you can accept, transfer and end. " +

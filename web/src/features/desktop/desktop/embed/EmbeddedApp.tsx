@@ -4,7 +4,14 @@ import { useEffect, useState } from "react";
 import { api, sessionState, signOut, useLoad, useSession } from "../../../../shared/api";
 import { CallStrip, PhoneButton, PhoneProvider } from "../../../../shared/phone";
 import { isWithin, navigate, usePath } from "../../../../shared/router";
-import { type Area, ConnectionBanner, CrashBoundary, EntryCard, useEventStream } from "../../../../shared/shell";
+import {
+  type Area,
+  ConnectionBanner,
+  CrashBoundary,
+  EntryCard,
+  UnreadableBanner,
+  useEventStream,
+} from "../../../../shared/shell";
 import { useStore } from "../../../../shared/state";
 import {
   Banner,
@@ -117,6 +124,7 @@ function Frame({ parent, activity, isSignedIn }: { parent: ParentWindow; activit
       </header>
       <main className="embed-content" tabIndex={-1}>
         <ConnectionBanner />
+        <UnreadableBanner />
         <CallStrip />
         {shown ? <shown.Page /> : <DesktopPage />}
       </main>
