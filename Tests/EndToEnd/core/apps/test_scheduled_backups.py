@@ -11,9 +11,10 @@ from support.api import Json
 from support.backups import run_backup
 from support.centre import Centre
 from support.fixtures import own_stack
+from support.journeys import FIRST_FILE, has_gap, long_journey
 from support.processes import program
 from support.stack import Stack
-from support.waiting import until_equal
+from support.waiting import until, until_equal
 
 stack = own_stack()
 
@@ -130,3 +131,25 @@ def test_an_erasure_waits_for_the_key_file_of_every_machine(stack: Stack, centre
 
     run(stack, folder, "b")
     until_equal(lambda: stack.admin.get(erasure)["state"], "done")
+
+
+def test_a_backup_with_a_gap_is_kept_and_reported_and_the_last_whole_one_does_not_expire(folder: Path) -> None:
+    with Stack() as stack:
+        journey = long_journey(stack.admin)
+        [file] = until(lambda: list(stack.directory.glob(f"data/**/archive/*/{FIRST_FILE}")), "the journey's file")
+        file.unlink()
+        until(lambda: has_gap(stack.admin, journey), "the replacement")
+
+        assert "lacks data" in run(stack, folder, "a", status=1)
+        [gaps] = folder.glob("a/*.unreadable")
+        [gap] = gaps.read_text().split()
+        assert gap.startswith("journeys/") and gap in recorded(stack, "a")["error"]
+        assert gap in backup(folder, "verify", "a", "--keys", "a/keys.age", status=1)
+
+        expired = "tandem-2019-12-31T000000Z.age"
+        for name in (expired, f"{expired}.applications", OLD, f"{OLD}.applications", *KEPT):
+            (folder / "a" / name).touch()
+        for name in KEPT[::2]:
+            shutil.copy(gaps, folder / "a" / f"{name}.unreadable")
+        assert "No backup is due" in run(stack, folder, "a", status=1)
+        assert {path.name for path in folder.glob("a/tandem-*.age")} == {OLD, *KEPT[::2], gaps.stem}

@@ -1,0 +1,101 @@
+"""Files of journeys and of the feed that no replica has whole."""
+
+import pytest
+
+from support.events import bulky_conversation, has_feed_file, read_feed
+from support.journeys import EVENTS, FIRST_FILE, has_gap, journey_length, long_journey
+from support.nodes import Nodes
+from support.waiting import until, until_equal
+
+FIRST_FEED_FILE = "??-0001000000000000.arc"
+
+
+def delete(nodes, name, pattern):
+    for file in list(archive(nodes, name).glob(pattern)):
+        file.unlink()
+
+
+def archive(nodes, name):
+    return nodes.directory / name / "archive/00000000"
+
+
+def logs(nodes):
+    return "".join((nodes.directory / f"{name}.log").read_text() for name in nodes.names)
+
+
+def fill_feed(nodes):
+    api = nodes.apis["n1"]
+    body = bulky_conversation(api)
+    for _ in range(260):
+        if has_feed_file(nodes):
+            break
+        api.post(f"/conversations/{api.post('/conversations', body)['id']}/abandon")
+    until(lambda: has_feed_file(nodes), "a feed file")
+
+
+def test_a_damaged_journey_file_loses_one_block_which_an_older_backup_restores(tmp_path):
+    older = tmp_path / "older"
+    older.mkdir()
+    with Nodes(1, shards=1) as nodes:
+        api = nodes.apis["n1"]
+        journey = long_journey(api)
+        file = archive(nodes, "n1") / FIRST_FILE
+        until(file.exists, "the file")
+        nodes.backup("create", older)
+        content = bytearray(file.read_bytes())
+        content[len(content) // 2] ^= 1
+        file.write_bytes(content)
+
+        until(lambda: has_gap(api, journey), "the replacement")
+        left = journey_length(api, journey)
+        assert EVENTS - 60 < left < EVENTS
+        with pytest.raises(AssertionError, match=r"lacks .* journeys/shard-0/part-0/"):
+            nodes.backup("create", tmp_path)
+        [gap] = (tmp_path / "backup.jsonl.unreadable").read_text().split()
+        until(lambda: gap in logs(nodes), "the log entry")
+
+    with Nodes(1, shards=1) as nodes:
+        nodes.backup("restore", tmp_path, "--yes")
+        assert journey_length(nodes.apis["n1"], journey) == left
+        nodes.backup("restore", older, "--yes")
+        assert journey_length(nodes.apis["n1"], journey) == EVENTS
+
+
+def test_only_a_consumer_before_a_lost_feed_file_is_refused():
+    with Nodes(1, shards=1) as nodes:
+        api = nodes.apis["n1"]
+        start = api.get("/feed", after="now")["next"]
+        fill_feed(nodes)
+        end = read_feed(api, after=start)[1]
+        delete(nodes, "n1", FIRST_FEED_FILE)
+
+        until_equal(lambda: api.request("GET", "/feed", params={"after": start}).status_code, 410)
+        id = api.post("/conversations", {"mediaType": "chat", "queue": "bulk"})["id"]
+        for query in ({}, {"after": end}):
+            assert f"conversation/{id}" in {event["subject"] for event in read_feed(api, **query)[0]}
+
+
+def test_a_follower_catches_up_although_a_journey_file_and_a_feed_file_are_lost():
+    with Nodes(3, shards=1, snapshotKiB=4) as nodes:
+        api = nodes.apis["n1"]
+        nodes.kill("n3")
+        until_equal(lambda: api.request("GET", "/customer-records").status_code, 200)
+        first = long_journey(api)
+        fill_feed(nodes)
+        # These writes cause later snapshots, and restarted nodes cannot send the log before those.
+        later = [long_journey(api) for _ in range(4)]
+        nodes.kill("n1", "n2")
+        for name in ("n1", "n2"):
+            for file in (FIRST_FILE, FIRST_FEED_FILE):
+                delete(nodes, name, file)
+
+        nodes.start("n1", "n2", "n3")
+        until(lambda: "gap journeys/shard-0/part-0/" in logs(nodes), "the report of the journey file")
+        until(lambda: "a feed file of shard 0" in logs(nodes), "the report of the feed file")
+        until_equal(lambda: api.request("GET", "/customer-records").status_code, 200)
+        # Only a replica that has the snapshot can complete this part.
+        later += [long_journey(api) for _ in range(3)]
+        until((archive(nodes, "n3") / "00-0000000000000008.arc").exists, "the follower's next part")
+
+        until(lambda: has_gap(api, first), "the rest of the journey")
+        assert [journey_length(api, path) for path in later] == [EVENTS] * len(later)
