@@ -25,11 +25,13 @@ enum SearchRoutes {
         static let rules = [
             "hasMore": FieldRule(note: "More customers match than the limit allows."),
             "isIndexComplete": FieldRule(note: "If false, only a whole identifier is certain to be found."),
+            "unreadable": FieldRule(note: "The ids that are left out because their stored data is damaged."),
         ]
 
         let items: [FoundCustomer]
         let hasMore: Bool
         let isIndexComplete: Bool
+        let unreadable: [String]?
     }
 
     private static let defaultLimit = 20
@@ -61,6 +63,7 @@ enum SearchRoutes {
         // The cluster knows the country's numbering plan, and customers that the index has not reached yet.
         let exact = try await cluster.customerMatches(identifier: text.isEmpty ? nil : text, conversation: conversation)
         var found = exact.items
+        var unreadable = Set(exact.unreadable ?? [])
         var rest = ArraySlice<String>()
         var isComplete = false
         do {
@@ -75,13 +78,13 @@ enum SearchRoutes {
             let batch = rest.prefix(limit - found.count)
             rest = rest.dropFirst(batch.count)
             let known = Set(found.map(\.id))
-            found += try await cluster.customerMatches(ids: Array(batch), conversation: conversation).items.filter {
-                !known.contains($0.id)
-            }
+            let matches = try await cluster.customerMatches(ids: Array(batch), conversation: conversation)
+            found += matches.items.filter { !known.contains($0.id) }
+            unreadable.formUnion(matches.unreadable ?? [])
         }
         return CustomerSearchResult(
             items: found.prefix(limit).map(FoundCustomer.init), hasMore: found.count + rest.count > limit,
-            isIndexComplete: isComplete)
+            isIndexComplete: isComplete, unreadable: unreadable.isEmpty ? nil : unreadable.sorted())
     }
 
 }

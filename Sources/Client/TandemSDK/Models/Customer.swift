@@ -77,6 +77,8 @@ public struct CustomerMatches: Decodable, Sendable {
     }
 
     public let items: [Match]
+    /// The ids that are left out because their stored data is damaged.
+    public let unreadable: [String]?
     /// The divisions that the search is limited to; nil for all.
     public let divisions: [String]?
 }
