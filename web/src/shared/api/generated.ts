@@ -2096,7 +2096,12 @@ export type CustomerReport = {
   workItems: WorkItem[];
 };
 
-export type CustomerSearchResult = { hasMore: boolean; isIndexComplete: boolean; items: FoundCustomer[] };
+export type CustomerSearchResult = {
+  hasMore: boolean;
+  isIndexComplete: boolean;
+  items: FoundCustomer[];
+  unreadable?: string[] | null;
+};
 
 export type CustomerWarning = { detail: string; pointer: string };
 
