@@ -3,7 +3,7 @@
 import pytest
 
 from support.events import bulky_conversation, has_feed_file, read_feed
-from support.journeys import EVENTS, FIRST_FILE, has_gap, journey_length, long_journey
+from support.lost_archives import EVENTS, FIRST_FILE, has_gap, journey_length, long_journey
 from support.nodes import Nodes
 from support.waiting import until, until_equal
 

@@ -11,7 +11,7 @@ from support.api import Json
 from support.backups import run_backup
 from support.centre import Centre
 from support.fixtures import own_stack
-from support.journeys import FIRST_FILE, has_gap, long_journey
+from support.lost_archives import FIRST_FILE, has_gap, long_journey
 from support.processes import program
 from support.stack import Stack
 from support.waiting import until, until_equal
