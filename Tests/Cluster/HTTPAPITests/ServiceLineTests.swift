@@ -69,12 +69,13 @@ import Testing
                 .init("overflow", ["action": "end"]), .init("whenClosing", "flowOut"),
             ]
             try await centre.put("/queues/service", .object(queue), status: 200)
+            let opening = Date.now.addingTimeInterval(-3_600).ISO8601Format().prefix(19)
             let closing = Date.now.addingTimeInterval(4).ISO8601Format().prefix(19)
             try await centre.put(
                 "/schedules/today",
                 [
                     "name": "Today", "timeZone": "UTC",
-                    "openings": [["start": "2026-01-01T00:00:00", "end": .text(String(closing))]],
+                    "openings": [["start": .text(String(opening)), "end": .text(String(closing))]],
                 ])
             try await centre.put("/service-lines/help", ["name": "Help", "queue": "service", "schedule": "today"])
             let id = try await centre.create(["mediaType": "chat", "serviceLine": "help"])
