@@ -19,7 +19,9 @@ def test_a_campaign_is_held_until_its_exclusions_fit(dialer, centre):
         centre.admin.put(f"/agents/{agent}/presence", {"presence": "available", "onQueue": on_queue})
 
     ids = [centre.id(f"Chat {number}") for number in range(LIMIT + 1)]
-    entries = [{"kind": "agents", "id": id, "document": {"name": id, "division": centre.division}} for id in ids]
+    # Other agents leave the queue without a connection, and a slow set-up would outlast them.
+    fields = {"division": centre.division, "managedBy": "chat-system"}
+    entries = [{"kind": "agents", "id": id, "document": {"name": id, **fields}} for id in ids]
     for first in range(0, len(ids), 500):
         assert centre.admin.post("/configuration/apply", {"entries": entries[first : first + 500]})["applied"]
     centre.admin.put(f"/queues/{dialer.queue}/members", {"items": [{"agent": id} for id in ids]})
