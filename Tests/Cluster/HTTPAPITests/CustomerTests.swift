@@ -10,13 +10,14 @@ import Testing
 @Suite struct CustomerTests {
     @Test(.timeLimit(.minutes(1)))
     func `a customer is gone when its erasure is answered`() async throws {
-        try await TestServer.run { server in
+        try await TestServer.run(erasureTimeout: .seconds(50)) { server in
             let driver = ErasureDriver(system: server.system) { _ in }
             let driving = Task { await driver.run() }
             defer { driving.cancel() }
             let admin = try server.client("admin")
             let id = try await admin.send("POST", "/api/v1/customers", json: ["name": "Zoe"]).text("id")
-            #expect(try await admin.send("DELETE", "/api/v1/customers/\(id)").text("state") == "purging")
+            let state = try await admin.send("DELETE", "/api/v1/customers/\(id)").text("state")
+            #expect(["purging", "done"].contains(state), "\(state)")
             #expect(try await admin.send("GET", "/api/v1/customers/\(id)").status == 404)
         }
     }

@@ -27,7 +27,8 @@ struct TestServer: Sendable {
     static func run(
         authority: TestAuthority? = nil, nodes: [NodeID] = [NodeID("n1")], transport: any Transport = SilentTransport(),
         log: (any LogHandler)? = nil, told: ToldCalls? = nil, requestLimit: TimeAmount = .seconds(60),
-        testClock: Bool = false, placing: (inout ShardMap) -> Void = { _ in },
+        testClock: Bool = false, erasureTimeout: TimeSpan = .seconds(3),
+        placing: (inout ShardMap) -> Void = { _ in },
         beforeClosing: @escaping @Sendable () async -> Void = {},
         _ body: @escaping @Sendable (TestServer) async throws -> Void
     ) async throws {
@@ -59,6 +60,7 @@ struct TestServer: Sendable {
             host: "127.0.0.1", port: 0, tls: try authority?.serverContext(), version: "test",
             zones: { TimeZones.offsets(of: $0) })
         own.requestLimit = requestLimit
+        own.erasureTimeout = erasureTimeout
         own.positionTimeout = .seconds(300)
         let server = APIServer(
             own, system: system,

@@ -11,8 +11,6 @@ extension CustomerRoutes {
     static let officers: [Role] = [.admin, .compliance]
     private static let reportedMessages = TranscriptReader.Budget(messages: 10_000, bytes: 16 << 20)
     private static let reportedAccesses = 1_000
-    /// How long a response waits for the erasure to finish. The driver looks for work once a second.
-    private static let erasureTimeout = TimeSpan.seconds(3)
     private static let erasurePollInterval = Duration.milliseconds(100)
 
     static let rights: [Route] = [
@@ -75,7 +73,7 @@ extension CustomerRoutes {
     /// Waits until the customer is erased, so that the next read does not find it. It does not wait for open
     /// conversations. The erasure request is already committed, so a failure here does not fail the HTTP request.
     private static func progress(of asked: Erasure, _ services: APIServices) async -> JSONValue {
-        let end = services.realNow + erasureTimeout
+        let end = services.realNow + services.erasureTimeout
         var erasure = asked
         var found = ErasureReply([asked])
         while erasure.stage == .erasing, erasure.openConversations == 0, !Task.isCancelled {

@@ -34,6 +34,8 @@ public struct APIServer: Service {
         public var requestLimit = TimeAmount.seconds(60)
         /// How long a list waits for the write that its `Tandem-Position` names.
         public var positionTimeout = Duration.seconds(3)
+        /// How long a response waits for an erasure to finish. The driver looks for work once a second.
+        public var erasureTimeout = TimeSpan.seconds(3)
         /// The age up to which journeys are guaranteed to be complete.
         public var journeyAge: TimeSpan
         private(set) var policy = APIPolicy()
@@ -105,7 +107,7 @@ public struct APIServer: Service {
             configuration: ConfigurationMirror(system: system, background: globalConcurrentExecutor),
             tokens: tokens,
             version: settings.version,
-            zones: settings.zones, journeyAge: settings.journeyAge,
+            zones: settings.zones, journeyAge: settings.journeyAge, erasureTimeout: settings.erasureTimeout,
             positions: WritePositions(timeout: settings.positionTimeout),
             admission: AdmissionGate(capacity: settings.policy.concurrentRequests),
             started: system.node.world.clock.now,

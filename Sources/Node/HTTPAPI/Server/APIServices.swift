@@ -18,6 +18,8 @@ struct APIServices: Sendable {
     let zones: @Sendable (String) -> ZoneOffsets?
     /// The age up to which journeys are guaranteed to be complete.
     let journeyAge: TimeSpan
+    /// How long a response waits for an erasure to finish.
+    let erasureTimeout: TimeSpan
     let accesses = AccessLog()
     let positions: WritePositions
     let admission: AdmissionGate
