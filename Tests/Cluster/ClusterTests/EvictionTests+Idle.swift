@@ -154,31 +154,27 @@ extension EvictionTests {
         #expect(isComplete)
     }
 
-    @Test func `a flood for an unreadable entity is cut at the limit and reported, and spares other commands`() throws {
+    @Test func `a flood for an unreadable entity waits in its sender from the limit, and nothing is lost`() throws {
         let file = try evictIdle()
         let content = try Data(contentsOf: file)
         try FileManager.default.removeItem(at: file)
         let sender = cluster.counter(on: NodeID("n2"))
-        let room = Self.heldBytes / (CounterCommand.add(0).encoded.count + 64) + 1
-        let flood = (0..<room + 5).map { UInt64(1_000 + $0) }
+        let capacity = Self.heldBytes / (CounterCommand.add(0).encoded.count + 64) + 1
+        let flood = (0..<capacity + 5).map { UInt64(1_000 + $0) }
         cluster.call(.passOn(to: other.key, flood), sender)
-        cluster.call(.passRefusal(to: other.key), sender)
         cluster.call(.passOn(to: ended.key, [1]), sender)
         pass(seconds: 6)
-        #expect(numbers(of: ended) == [100, 1])
+        #expect(floods.entities.withLock { $0 } == [other])
+        #expect(numbers(of: ended) == [100])
 
         restartFromSnapshot()
         pass(seconds: 2)
         cluster.call(.passOn(to: other.key, [2]), sender)
-        pass(seconds: 4)
-        let reports = losses.texts.withLock { $0 }
-        #expect(reports.count == 6 && reports.allSatisfy { $0.contains(other.description) })
-        let spared = try start { try await $0.held(like: CounterCommand.refuse, on: $0.id).count == 1 }
-        #expect(!spared.isOpen)
-
         try content.write(to: file)
-        pass(seconds: 8)
-        let hasOldest = numbers(of: other) == [200] + flood.prefix(room)
-        #expect(hasOldest)
+        pass(seconds: 20)
+
+        let isComplete = numbers(of: other) == [200] + flood + [2]
+        #expect(isComplete)
+        #expect(numbers(of: ended) == [100, 1])
     }
 }

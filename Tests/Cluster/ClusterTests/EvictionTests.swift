@@ -7,13 +7,13 @@ import Testing
 
 /// Ended entities on disk. The simulator adds replication, crashes and shard moves.
 @Suite struct EvictionTests {
-    final class Losses: Sendable {
-        let texts = Mutex<[String]>([])
+    final class Floods: Sendable {
+        let entities = Mutex<Set<EntityID>>([])
     }
 
     static let heldBytes = 800_000
 
-    let losses = Losses()
+    let floods = Floods()
     let n1 = NodeID("n1")
     let shard = ShardID(0)
     let snapshotStorage = DiskSnapshotStorage()
@@ -22,13 +22,13 @@ import Testing
     let other: EntityID
 
     init() {
-        cluster = Self.cluster(snapshotStorage, format: .newest, losses: losses)
+        cluster = Self.cluster(snapshotStorage, format: .newest, floods: floods)
         (ended, other) = (cluster.counter(on: NodeID("n1")), cluster.counter(on: NodeID("n1"), skip: 1))
         cluster.call(.add(100), ended)
     }
 
     static func cluster(
-        _ snapshotStorage: DiskSnapshotStorage, format: FormatVersion, losses: Losses = Losses()
+        _ snapshotStorage: DiskSnapshotStorage, format: FormatVersion, floods: Floods = Floods()
     ) -> TestCluster {
         TestCluster(nodes: 2, shardCount: 2, format: format, snapshotStorage: snapshotStorage) { settings in
             settings.table = MethodTable()
@@ -37,7 +37,9 @@ import Testing
             settings.history.retention = .seconds(1_000)
             settings.history.partBytes = 1
             settings.history.heldBytes = heldBytes
-            settings.dataLost = { text in losses.texts.withLock { $0.append(text) } }
+            settings.unreadable = { report in
+                if report.isFlooded { floods.entities.withLock { _ = $0.insert(report.entity) } }
+            }
         }
     }
 
@@ -101,7 +103,7 @@ import Testing
     @Test func `nothing is evicted at format 23`() {
         let old = Self.cluster(snapshotStorage, format: .v23)
         old.call(.add(100), ended)
-        old.settleAfterLosses()
+        old.settleAfterFloods()
         #expect(!isEvicted(ended, in: old))
     }
 
@@ -164,7 +166,7 @@ import Testing
     @Test func `an evicted entity learns of the forced recovery of a shard that it depends on`() throws {
         try evict()
         cluster.recover(NodeID("n2"), incarnation: 9)
-        cluster.settleAfterLosses()
+        cluster.settleAfterFloods()
         #expect(cluster.call(.view, ended).reply == .view([100], [1], decisions: 1))
     }
 
@@ -174,7 +176,7 @@ import Testing
         try evict()
         let before = cluster.log(n1).records(of: shard).count
         cluster.recover(NodeID("n2"), incarnation: 9)
-        cluster.settleAfterLosses()
+        cluster.settleAfterFloods()
         #expect(try #require(cluster.log(n1).records(of: shard).dropFirst(before).first).count < entities.count)
         for entity in entities { #expect(cluster.call(.view, entity).reply == .view([100], [1], decisions: 1)) }
     }
@@ -200,10 +202,10 @@ import Testing
         let storage = DiskSnapshotStorage()
         let old = Self.cluster(storage, format: .v24)
         for number in [EndingCounter.bulky, 100] { old.call(.add(number), ended) }
-        old.settleAfterLosses()
+        old.settleAfterFloods()
         #expect(!isEvicted(ended, in: old))
         old.node(n1).adopt(floor: FormatVersion.v25.floor)
-        old.settleAfterLosses()
+        old.settleAfterFloods()
         #expect(isEvicted(ended, in: old))
         try storage.flush()
         old.settle()

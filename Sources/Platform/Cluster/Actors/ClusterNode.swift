@@ -318,7 +318,8 @@ extension ClusterNode {
         case .locate(let entity): locate(entity, for: source)
         case .archive(let part): keep(part, of: source)
         case .load(let entity, let location): load(entity, at: location, for: source)
-        case .unreadable(let entity): settings.unreadable(UnreadableEntity(entity: entity, shard: source))
+        case .unreadable(let entity, let isFlooded):
+            settings.unreadable(UnreadableEntity(entity: entity, shard: source, isFlooded: isFlooded))
         case .dataLost(let text): settings.dataLost(text)
         case .moved(let entity): shard(source)?.enter { $0.input { $0.serveWaiting(for: entity, at: $1) } }
         case .continueSnapshot: reenter(to: source) { $0.continueSnapshot() }

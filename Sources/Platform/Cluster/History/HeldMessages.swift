@@ -3,11 +3,11 @@ internal import Primitives
 /// Messages that wait for their targets to be restored, in order of arrival for each target.
 struct HeldMessages {
     /// A stream stops at the message that would exceed this, and its sender retries. Messages for unreadable entities
-    /// do not count: they would take the same memory in the sender's outbox, together with all that follow them.
+    /// have the much larger limit ``HistorySettings/heldBytes`` instead, because they wait for an operator.
     static let limit = 10_000
-    /// The messages of each command that an entity keeps even beyond ``HistorySettings/heldBytes``. A flood thus
-    /// displaces neither another entity's messages nor a rare command, such as one that an erasure waits for.
-    private static let reservedPerCommand = 100
+    /// The messages that an entity can hold even beyond ``HistorySettings/heldBytes``, so that only a flood stops a
+    /// stream.
+    private static let reservedPerEntity = 100
 
     private(set) var byTarget: [EntityID: ArraySlice<StreamMessage>] = [:]
     private(set) var count = 0
@@ -16,15 +16,8 @@ struct HeldMessages {
     private(set) var hash: UInt64 = 0
     var messages: [StreamMessage] { byTarget.sorted { $0.key < $1.key }.flatMap(\.value) }
 
-    func hasRoom(for message: StreamMessage, within byteLimit: Int) -> Bool {
-        if bytes < byteLimit { return true }
-        var alike = 0
-        for held in byTarget[message.target, default: []]
-        where held.method == message.method && held.payload.first == message.payload.first {
-            alike += 1
-            if alike == Self.reservedPerCommand { return false }
-        }
-        return true
+    func hasRoom(for entity: EntityID, within byteLimit: Int) -> Bool {
+        bytes < byteLimit || byTarget[entity, default: []].count < Self.reservedPerEntity
     }
 
     mutating func apply(_ change: HistoryChange, stubs: StubTable) {

@@ -8,7 +8,7 @@ public struct HistorySettings: Sendable, Equatable {
     public var retention: TimeSpan?
     /// The size at which an archive part is complete. It must be the same on all nodes.
     public var partBytes = 32 << 10
-    /// The size of a shard's held messages from which its leader discards further ones for unreadable entities.
+    /// The size of a shard's held messages from which a stream stops at a further one for an unreadable entity.
     public var heldBytes = 64 << 20
 
     public init() {}

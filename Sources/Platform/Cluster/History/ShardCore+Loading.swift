@@ -18,11 +18,10 @@ extension ShardCore {
         return state.history.stubs.count > 0 && cells[entity] == nil && state.history.stubs[entity] != nil
     }
 
-    /// Refusing the message instead would stop its stream for all entities, and fill the sender's memory.
-    func mustDiscard(_ message: StreamMessage) -> Bool {
-        guard overlay.format >= .v25, overlay.unreadable.contains(message.target), let history = settings.history
-        else { return false }
-        return !overlay.held.hasRoom(for: message, within: history.heldBytes)
+    /// Whether the entity is unreadable and can hold no more messages. The next one waits in its sender's outbox.
+    func isFlooded(_ entity: EntityID) -> Bool {
+        guard overlay.unreadable.contains(entity), let history = settings.history else { return false }
+        return !overlay.held.hasRoom(for: entity, within: history.heldBytes)
     }
 
     func hasWaitingInput(_ entity: EntityID) -> Bool {

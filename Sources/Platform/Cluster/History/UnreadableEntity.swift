@@ -4,11 +4,14 @@ public import Primitives
 public struct UnreadableEntity: Error, CustomStringConvertible {
     public let entity: EntityID
     let shard: ShardID
+    /// Whether the entity can hold no more messages.
+    public internal(set) var isFlooded = false
 
     public var description: String {
         // An identifier's key is an address, which no erasure would remove from the node's output.
         let name = entity.kind == .identifier ? "an identifier" : entity.description
         return "no reachable replica can read \(name) in the archive of shard \(shard.number). "
+            + (isFlooded ? "Too many messages wait for it, so messages to the whole shard may now wait too. " : "")
             + "Start that shard's stopped replicas, put a copy of the file back, or restore a backup into a new cluster"
     }
 }

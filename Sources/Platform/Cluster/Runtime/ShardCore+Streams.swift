@@ -219,7 +219,9 @@ extension ShardCore {
 
     /// Returns false if a logged message for this entity can be neither decided nor held.
     func canReceive(for entity: EntityID) -> Bool {
-        overlay.held.count - overlay.heldBacklog < HeldMessages.limit || !isOffline(entity)
+        if overlay.held.count == 0 { return true }
+        return (overlay.held.count - overlay.heldBacklog < HeldMessages.limit && !isFlooded(entity))
+            || !isOffline(entity)
     }
 
     func takeInOrder(_ message: StreamMessage, _ place: ShardRecord.StreamPlace?, at clock: Instant) {
@@ -229,14 +231,9 @@ extension ShardCore {
             return append(record, releases: [])
         }
         guard isOffline(message.target) else { return deliver(message, in: record) }
-        if mustDiscard(message) {
-            // Followers see only that the stream has advanced, so they need not know what is unreadable.
-            let cause = UnreadableEntity(entity: message.target, shard: settings.id)
-            effects.append(.dataLost("a message is discarded, because too many are held and \(cause)"))
-            return append(record, releases: [])
-        }
         record.history = [.hold(message)]
         append(record, releases: [])
+        if isFlooded(message.target) { effects.append(.unreadable(message.target, isFlooded: true)) }
         // The local messages may stem from `serveWaiting`, which is not reentrant.
         if local.isDelivering { return effects.append(.moved(message.target)) }
         serveWaiting(for: message.target, at: clock)

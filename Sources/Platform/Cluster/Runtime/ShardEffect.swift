@@ -17,8 +17,8 @@ enum ShardEffect {
     case archive(ArchivePart)
     /// Read the state of an evicted entity, then call ``ShardCore/loaded(_:from:_:at:)``.
     case load(EntityID, Stub.Location)
-    /// No reachable replica can read this evicted entity.
-    case unreadable(EntityID)
+    /// No reachable replica can read this evicted entity. If it is flooded, further messages to it stop their streams.
+    case unreadable(EntityID, isFlooded: Bool = false)
     /// The leader has given up data. The text is for the operator.
     case dataLost(String)
     /// An eviction, restore or deletion is committed, or a message is held: call
