@@ -35,8 +35,8 @@ enum AuditRoutes {
         answers: [
             .init(
                 status: 200, note: "A page, newest first. Any page can be short or empty.",
-                schema: .page(.auditEntry))
-        ], handler: read)
+                schema: .archivePage(.auditEntry))
+        ], handler: UnreadableItems.namingGaps(read))
 
     private static func read(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         if let scope = request.query["changes"] { return try await changes(scope, request, services) }

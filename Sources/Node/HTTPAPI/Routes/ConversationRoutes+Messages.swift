@@ -25,8 +25,9 @@ extension ConversationRoutes {
             ],
             answers: [
                 .init(
-                    status: 200, note: "A page; long messages make it shorter than the limit.", schema: .page(.message))
-            ], handler: readMessages),
+                    status: 200, note: "A page; long messages make it shorter than the limit.",
+                    schema: .archivePage(.message))
+            ], handler: UnreadableItems.namingGaps(readMessages)),
     ]
 
     private static func post(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {

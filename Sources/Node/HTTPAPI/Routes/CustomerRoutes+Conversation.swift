@@ -21,7 +21,7 @@ extension CustomerRoutes {
             method: "GET", template: "\(conversation)/journey",
             summary: "Read the journey of a conversation's customer, newest first", roles: roles + [.agent],
             query: journeyQuery, answers: [.init(status: 200, note: journeyPageNote, schema: .conversationJourney)],
-            handler: readJourney),
+            handler: UnreadableItems.namingGaps(readJourney)),
         Route(
             method: "GET", template: "\(conversation)/customer-matches",
             summary: "Find customers to whom a conversation can be linked", roles: roles + [.agent],

@@ -42,7 +42,8 @@ extension CustomerRoutes {
                     note: "True: also the conversations and site visits of people who only claimed to be this customer."
                 )
             ],
-            answers: [.init(status: 200, note: "One document.", schema: .customerReport)], handler: report),
+            answers: [.init(status: 200, note: "One document.", schema: .customerReport)],
+            handler: UnreadableItems.namingGaps(report)),
     ]
 
     private static func erase(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
@@ -146,7 +147,7 @@ extension CustomerRoutes {
                 ["conversation": .text(conversation.key), "messages": .list(MessageBody.views(messages, in: view))])
         }
         let accesses = try await accesses(to: group.primary.id, services)
-        if !accesses.isWhole { isWhole = false }
+        if !accesses.isWhole || ArchiveGaps.isAnyFound { isWhole = false }
         let purposes = Set(journey.map(\.type)).sorted().compactMap { type in
             centre.eventTypes[type].map { EventType.json.view($0.document, id: type) }
         }

@@ -23,8 +23,9 @@ extension CustomerRoutes {
         Route(
             method: "GET", template: path, summary: "Read a customer's journey, newest first",
             roles: readers,
-            query: journeyQuery, answers: [.init(status: 200, note: journeyPageNote, schema: .page(.journeyEventView))],
-            handler: read),
+            query: journeyQuery,
+            answers: [.init(status: 200, note: journeyPageNote, schema: .archivePage(.journeyEventView))],
+            handler: UnreadableItems.namingGaps(read)),
         Route(
             method: "POST", template: path, summary: "Add an event to a customer's journey",
             roles: [.admin, .integration],

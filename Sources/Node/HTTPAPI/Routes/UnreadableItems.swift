@@ -7,6 +7,23 @@ final class UnreadableItems: Sendable {
     static let field = Schema.Field.optional(
         "unreadable", .list(.text(1...512)), "The ids that are left out because their stored data is damaged.")
 
+    static let gapsField = Schema.Field.optional(
+        "unreadable", .list(.text(1...512)), "The lost files or messages that this response may lack entries from.")
+
+    /// Returns a handler that adds ``gapsField`` to its JSON object if it has read an archive with gaps.
+    static func namingGaps(_ handler: @escaping Route.Handler) -> Route.Handler {
+        { request, services in
+            let read = try await ArchiveGaps.collect { try await handler(request, services) }
+            guard !read.gaps.isEmpty, case .json(let body) = read.value.content, let members = body.members else {
+                return read.value
+            }
+            var answer = read.value
+            let names = read.gaps.map(\.name).sorted().map(JSONValue.text)
+            answer.content = .json(.object(members + [.init(gapsField.name, .list(names))]))
+            return answer
+        }
+    }
+
     private let ids = Mutex<Set<String>>([])
     private let isStrict: Bool
 

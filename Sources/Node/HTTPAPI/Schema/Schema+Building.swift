@@ -18,6 +18,12 @@ extension Schema {
         return .named("\(name)Page", page)
     }
 
+    /// A page that is read from an archive, which can have gaps.
+    package static func archivePage(_ item: Schema) -> Schema {
+        guard case .named(let name, let page) = page(item) else { return page(item) }
+        return adding([UnreadableItems.gapsField], to: page, as: name)
+    }
+
     /// An object with further fields, which replace those of the same name.
     static func adding(_ fields: [Field], to schema: Schema, as name: String) -> Schema {
         guard case .object(let own) = schema.unwrapped else { return schema }

@@ -68,5 +68,5 @@ extension Schema {
 
     package static let conversationJourney = adding(
         [.required("names", conversationNames, "The names of the agents, queues and codes in this page's attributes.")],
-        to: page(journeyEventView), as: "ConversationJourney")
+        to: archivePage(journeyEventView), as: "ConversationJourney")
 }

@@ -264,7 +264,8 @@ extension Schema {
         "CustomerReport",
         [
             .required("customer", customerView), .required("journey", .list(journeyEventView), "Newest first."),
-            .required("isWhole", .flag, "False if truncated. GET …/journey and …/messages return the rest."),
+            .required("isWhole", .flag, "False if truncated or damaged. GET …/journey and …/messages return the rest."),
+            UnreadableItems.gapsField,
             .optional("omitsUnverified", .flag, "True if unverified conversations or site visits were left out."),
             .required("conversations", .list(conversation)), .required("transcripts", .list(transcript)),
             .required("workItems", .list(workItem)),

@@ -64,10 +64,11 @@ struct ArchiveList {
         if let oldest = page.last { sources[index].before = oldest.place }
     }
 
-    mutating func next() async throws -> Item? {
+    /// - Parameter start: no entry was written before this time, so earlier gaps are not reported.
+    mutating func next(writtenSince start: Instant = .zero) async throws -> Item? {
         for index in sources.indices where sources[index].entries.isEmpty && !sources[index].isOver {
             let source = sources[index]
-            let page =
+            let (page, gaps) = try await ArchiveGaps.collect { [self] in
                 if let time = self.newest {
                     try await node.archived(count, of: source.entity, before: source.before, upTo: time)
                 } else if WritePositions.isAsked {
@@ -75,6 +76,8 @@ struct ArchiveList {
                 } else {
                     try await node.archived(count, of: source.entity, before: source.before)
                 }
+            }
+            ArchiveGaps.report(gaps.filter { $0.time >= start })
             take(page, of: index)
         }
         let newest = sources.indices.compactMap { index in

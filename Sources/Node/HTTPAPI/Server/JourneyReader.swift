@@ -11,18 +11,21 @@ struct JourneyReader {
     /// The customers whose keys were read from the key store's leader, because the local replica's did not work.
     private var askedFor: Set<CustomerID> = []
     private var list: ArchiveList
+    /// When the oldest of the customers was created. An earlier gap cannot affect them.
+    private let created: Instant
     private var unlinked: [CustomerID: Set<ConversationID>] = [:]
 
     /// - Parameter count: the number of entries that are read at once from each customer.
     init(_ customers: [CustomerView], after cursor: ArchiveList.Cursor, count: Int, _ system: TandemSystem) {
         self.system = system
+        created = customers.map(\.created).min() ?? .zero
         list = ArchiveList(customers.map(\.id.entity), after: cursor, count: count, system.node)
         for customer in customers { unlinked[customer.id] = customer.history.unlinked }
     }
 
     /// Skips the events of conversations whose link was undone.
     mutating func next() async throws -> (event: JourneyEvent, owner: CustomerID, cursor: ArchiveList.Cursor)? {
-        while let item = try await list.next() {
+        while let item = try await list.next(writtenSince: created) {
             let event = try JourneyEvent(archived: item.content)
             let owner = CustomerID(item.entity.key)
             if let conversation = event.conversation, unlinked[owner]?.contains(conversation) == true { continue }

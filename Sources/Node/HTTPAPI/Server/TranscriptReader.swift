@@ -20,12 +20,28 @@ struct TranscriptReader {
         self.node = node
     }
 
+    /// Reads a page, and reports missing messages to ``ArchiveGaps``.
     /// - Parameter seen: the number of the newest message that is not wanted.
     /// - Returns: the messages that fit the budget, and the cursor of the older ones, or nil if there are none.
     func page(
         from start: ArchiveList.Cursor, after seen: UInt64 = 0, in budget: inout Budget
     ) async throws -> (messages: [PostedMessage], next: ArchiveList.Cursor?) {
         guard let transcript = view.transcript, transcript.count > seen else { return ([], nil) }
+        let (page, gaps) = try await ArchiveGaps.collect { try await read(transcript, start, seen, &budget) }
+        // The numbers show exactly what is missing, even after a restore, except at a cursor and at the oldest end.
+        let numbers = page.messages.map(\.number)
+        let expected = (start == .start && !numbers.isEmpty ? [transcript.count + 1] : []) + numbers
+        for (newer, older) in zip(expected, expected.dropFirst()) where newer > older + 1 {
+            let name = "conversations/\(view.id.key)/messages/\(older + 1)-\(newer - 1)"
+            ArchiveGaps.report([ArchiveGap(name: name, time: transcript.last)])
+        }
+        if start != .start || (page.next == nil && numbers.last != seen + 1) { ArchiveGaps.report(gaps) }
+        return page
+    }
+
+    private func read(
+        _ transcript: Transcript, _ start: ArchiveList.Cursor, _ seen: UInt64, _ budget: inout Budget
+    ) async throws -> (messages: [PostedMessage], next: ArchiveList.Cursor?) {
         let wanted = min(Int(clamping: transcript.count - seen), budget.messages)
         var list = ArchiveList([view.id.entity], after: start, count: wanted, upTo: transcript.last, node)
         if start == .start, wanted > 0 {
@@ -37,7 +53,7 @@ struct TranscriptReader {
         var (messages, cursor) = ([PostedMessage](), start)
         while budget.messages > 0, budget.bytes > 0 {
             // Retention has removed the older ones.
-            guard let item = try await list.next(),
+            guard let item = try await list.next(writtenSince: view.created),
                 let message = transcript.message(in: item.content, by: node.world.sealer), message.number > seen
             else { return (messages, nil) }
             messages.append(message)

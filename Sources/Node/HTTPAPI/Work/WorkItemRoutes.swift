@@ -36,8 +36,8 @@ enum WorkItemRoutes {
         answers: [
             .init(
                 status: 200, note: "At most \(historyPageLimit) entries. An item without a worktype has none.",
-                schema: .page(.workItemHistoryEntry))
-        ], handler: readHistory)
+                schema: .archivePage(.workItemHistoryEntry))
+        ], handler: UnreadableItems.namingGaps(readHistory))
 
     static func create(
         _ request: APIRequest, _ services: APIServices, isInBatch: Bool = false

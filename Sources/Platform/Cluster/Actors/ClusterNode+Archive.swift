@@ -111,7 +111,7 @@ extension ClusterNode {
         var failure = CallError.notExecuted(.notConnected)
         for peer in [leader].compactMap(\.self) + map.replicas(of: shard).filter({ $0 != leader }) {
             do {
-                if let entries = Self.entries(try await ask(request, of: peer)) { return entries }
+                if let entries = Self.page(try await ask(request, of: peer), of: shard) { return entries }
             } catch let error as CallError {
                 failure = error
             }
@@ -125,8 +125,9 @@ extension ClusterNode {
         _ limit: Int, of entity: EntityID, before place: ArchivePlace
     ) async throws -> [ArchivedEntry] {
         let page = ArchivePage(entity, before: place, count: limit)
-        guard let leader = leader(of: settings.map.shard(of: entity)),
-            let answer = try? await ask(.archivedByLeader(page), of: leader), let entries = Self.entries(answer)
+        let shard = settings.map.shard(of: entity)
+        guard let leader = leader(of: shard), let answer = try? await ask(.archivedByLeader(page), of: leader),
+            let entries = Self.page(answer, of: shard)
         else { throw CallError.notExecuted(.notConnected) }
         return entries
     }
@@ -138,11 +139,12 @@ extension ClusterNode {
     ) async throws -> [ArchivedEntry] {
         if let entries = try? await archivedByLeader(limit, of: entity, before: place) { return entries }
         let probe = ArchivePage(entity, before: ArchivePlace(time: newest.microseconds, number: .max), count: 1)
-        for peer in map.replicas(of: settings.map.shard(of: entity)) {
+        let shard = settings.map.shard(of: entity)
+        for peer in map.replicas(of: shard) {
             guard let found = try? await ask(.archived(probe), of: peer),
                 Self.entries(found)?.first?.place.time == newest.microseconds,
                 let answer = try? await ask(.archived(ArchivePage(entity, before: place, count: limit)), of: peer),
-                let entries = Self.entries(answer)
+                let entries = Self.page(answer, of: shard)
             else { continue }
             return entries
         }
@@ -178,7 +180,9 @@ extension ClusterNode {
                     let older = try reader.newest(
                         page.count, of: ShardArchive.owner(page.entity), before: page.before, group: source.number,
                         parts: newest.parts)
-                    complete(Self.answer(page.cut(newest.entries + older)))
+                    let gaps = try reader.recentGaps(group: source.number, parts: newest.parts)
+                    // Gaps exist only from format 25, whose nodes read this second list.
+                    complete(Self.answer(page.cut(newest.entries + older)) + (gaps.isEmpty ? [] : Self.answer(gaps)))
                 } catch {
                     // The caller tries another replica. Archive repair fetches the missing file for this one.
                     complete(Self.answer(nil))
@@ -210,6 +214,18 @@ extension ClusterNode {
 
     static func entries(_ answer: [UInt8]) -> [ArchivedEntry]? {
         var reader = ByteReader(answer)
+        return entries(from: &reader)
+    }
+
+    /// Decodes the entries of a page, and reports the gaps that follow them to ``ArchiveGaps``.
+    private static func page(_ answer: [UInt8], of shard: ShardID) -> [ArchivedEntry]? {
+        var reader = ByteReader(answer)
+        guard let page = entries(from: &reader) else { return nil }
+        ArchiveGaps.report((entries(from: &reader) ?? []).map { ArchiveGap(at: $0.place, in: shard) })
+        return page
+    }
+
+    private static func entries(from reader: inout ByteReader) -> [ArchivedEntry]? {
         guard (try? reader.readFlag()) == true, let count = try? reader.readCount(each: 4) else { return nil }
         var entries: [ArchivedEntry] = []
         for _ in 0..<count {

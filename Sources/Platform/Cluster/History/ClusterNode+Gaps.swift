@@ -20,13 +20,9 @@ extension ClusterNode {
         guard format >= .v25 else { return [] }
         var names: [String] = []
         for shard in settings.map.groups where shard.number < settings.map.shardCount {
-            names += try await entries(.gaps(shard), of: shard).map { Self.name(ofGap: $0.place, in: shard) }
+            names += try await entries(.gaps(shard), of: shard).map { ArchiveGap(at: $0.place, in: shard).name }
         }
         return names
-    }
-
-    private static func name(ofGap place: ArchivePlace, in shard: ShardID) -> String {
-        "journeys/shard-\(shard.number)/part-\(place.number)/\(place.time / 1_000_000)"
     }
 
     /// Completes with the marks of this replica's gaps, or with nil if it cannot read them.
@@ -101,7 +97,7 @@ extension ClusterNode {
                 if let gap = try files.archive.replace(part, group: source.number, at: time) {
                     settings.dataLost(
                         "no replica has an archive file whole, so journeys, transcripts and audit entries now have "
-                            + "the gap \(Self.name(ofGap: gap, in: source)). Keep a backup from before it")
+                            + "the gap \(ArchiveGap(at: gap, in: source).name). Keep a backup from before it")
                 }
                 complete(true)
             } catch { complete(false) }

@@ -2,6 +2,8 @@
 public struct ArchiveReader {
     /// The number of cached directories. Each takes a few bytes for every owner in its file.
     private static let directoryLimit = 4_096
+    /// The most gaps that one read reports.
+    private static let gapLimit = 16
 
     private let disk: any Disk
     private var known: [UInt32: [ArchiveName: ArchiveFile]] = [:]
@@ -21,6 +23,18 @@ public struct ArchiveReader {
         _ limit: Int, of owner: String, before place: ArchivePlace = .end, group: UInt32, parts: Range<UInt64>
     ) throws(ArchiveError) -> [ArchivedEntry] {
         try Self.retrying { () throws(ArchiveError) in try find(limit, owner, place, group, parts) }
+    }
+
+    /// Returns the marks of the newest gaps that can affect the preceding ``newest(_:of:before:group:parts:)``.
+    ///
+    /// It reads nothing unless a cached directory has a mark. A cached directory from before a gap is harmless: the
+    /// preceding read has renewed it unless the file never had the owner.
+    package mutating func recentGaps(group: UInt32, parts: Range<UInt64>) throws(ArchiveError) -> [ArchivedEntry] {
+        guard known[group]?.values.contains(where: { $0.directory.mayHold(ArchiveStore.gapOwner) }) == true else {
+            return []
+        }
+        return try newest(Self.gapLimit, of: ArchiveStore.gapOwner, group: group, parts: parts)
+            .filter { $0.place.number >= parts.lowerBound }
     }
 
     /// Returns the ownerless entries numbered above `index`, oldest first, up to the end of the first one's block.

@@ -23,6 +23,17 @@ def logs(nodes):
     return "".join((nodes.directory / f"{name}.log").read_text() for name in nodes.names)
 
 
+def pages(api, path):
+    found = [api.get(path)]
+    while cursor := found[-1].get("nextCursor"):
+        found.append(api.get(path, cursor=cursor))
+    return found
+
+
+def named_gaps(api, path):
+    return {name for page in pages(api, path) for name in page.get("unreadable", [])}
+
+
 def fill_feed(nodes):
     api = nodes.apis["n1"]
     body = bulky_conversation(api)
@@ -53,12 +64,46 @@ def test_a_damaged_journey_file_loses_one_block_which_an_older_backup_restores(t
             nodes.backup("create", tmp_path)
         [gap] = (tmp_path / "backup.jsonl.unreadable").read_text().split()
         until(lambda: gap in logs(nodes), "the log entry")
+        assert gap in named_gaps(api, journey)
+        report = api.get(journey.replace("/journey", "/report"))
+        assert (report["isWhole"], report["unreadable"]) == (False, [gap])
+        later = long_journey(api)
+        assert (journey_length(api, later), named_gaps(api, later)) == (EVENTS, set())
 
     with Nodes(1, shards=1) as nodes:
         nodes.backup("restore", tmp_path, "--yes")
         assert journey_length(nodes.apis["n1"], journey) == left
         nodes.backup("restore", older, "--yes")
         assert journey_length(nodes.apis["n1"], journey) == EVENTS
+
+
+def test_a_transcript_names_the_messages_that_it_lacks_also_after_a_restore(tmp_path):
+    with Nodes(1, shards=1) as nodes:
+        api = nodes.apis["n1"]
+        id = api.post("/conversations", bulky_conversation(api))["id"]
+        path = f"/conversations/{id}/messages"
+        for _ in range(120):
+            api.post(path, {"from": "customer", "text": "x" * 3000})
+        file = archive(nodes, "n1") / FIRST_FILE
+        until(file.exists, "the file")
+        assert named_gaps(api, path) == set()
+        content = bytearray(file.read_bytes())
+        content[len(content) // 2] ^= 1
+        file.write_bytes(content)
+
+        def read_all(api):
+            return api.request("GET", path, params={"limit": 200})
+
+        until(lambda: read_all(api).status_code == 200 and "unreadable" in read_all(api).json(), "the gap")
+        page = read_all(api).json()
+        missing = sorted(set(range(1, 121)) - {message["number"] for message in page["items"]})
+        assert page["unreadable"] == [f"conversations/{id}/messages/{missing[0]}-{missing[-1]}"]
+        with pytest.raises(AssertionError, match="lacks"):
+            nodes.backup("create", tmp_path)
+
+    with Nodes(1, shards=1) as nodes:
+        nodes.backup("restore", tmp_path, "--yes")
+        assert read_all(nodes.apis["n1"]).json()["unreadable"] == page["unreadable"]
 
 
 def test_only_a_consumer_before_a_lost_feed_file_is_refused():
