@@ -26,7 +26,7 @@ def capture(browser: Browser, site: Site, save: Callable[[Page, str], None], scr
         desktop.accept_offer("Maya")
         desktop.send("Let me have a look. May I see your page?")
         agent, customer = AgentSide(desktop.page), CustomerSide(shop)
-        agent.press("Start co-browsing")
+        agent.start()
         customer.press("Start sharing")
         widget.minimise()
         agent.click(agent.copy.locator("[data-page=checkout] input").first)

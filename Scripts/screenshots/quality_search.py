@@ -127,5 +127,5 @@ def play_call(ivr: Ivr, queue: str, desktop: PhonePage, save: Callable[[Page, st
     bar.press("Resume recording")
     bar.wait_for_chunk()
     talk(CALL[1])
-    desktop.end()
+    desktop.control("Hang up")
     return conversation

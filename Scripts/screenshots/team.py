@@ -24,7 +24,7 @@ def capture(browser: Browser, site: Site, save: Callable[[Page, str], None], scr
         maya.say("I ordered the tent for my company. Can I get the VAT back?")
         desktop.accept_offer("Maya")
         desktop.send("Let me check that with a colleague. One moment, please.")
-        desktop.page.get_by_role("button", name="Ask a colleague").click()
+        desktop.more("Ask a colleague")
         pane = TeamPage(desktop.page, desktop.page.get_by_role("region", name="Ask a colleague"))
         pane.pick("Dana Whitlock")
         pane.send("Can we refund VAT on a company order from Sweden after it has shipped?")

@@ -34,6 +34,7 @@ MAY_USE: dict[str, list[str]] = {
         "shared/phone/audio/microphone.ts",
         "shared/phone/audio/peer.ts",
         "shared/testing",
+        "shared/text/chatMarkup.ts",
         "shared/text/links.ts",
         "shared/ui/inputMethod.ts",
     ],

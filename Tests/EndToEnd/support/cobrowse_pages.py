@@ -10,7 +10,7 @@ from support.api import Json
 from support.browser import People
 from support.centre import Centre
 from support.cobrowse import session_of
-from support.desktop_page import DesktopPage
+from support.desktop_page import DesktopPage, choose_more
 from support.users import User
 from support.widget_page import WidgetPage
 
@@ -62,6 +62,9 @@ class AgentSide:
     def press(self, name: str) -> None:
         self.page.get_by_role("button", name=name, exact=True).click()
 
+    def start(self) -> None:
+        choose_more(self.page, "Start co-browsing")
+
     def click(self, target: Locator) -> None:
         """Clicks where an element of the copy is shown, whether or not it can be used."""
         expect(target).to_be_visible()
@@ -96,7 +99,7 @@ class Pair:
         return session_of(self.user, self.conversation)
 
     def share(self) -> "Pair":
-        self.agent.press("Start co-browsing")
+        self.agent.start()
         self.customer.press("Start sharing")
         expect(self.agent.copy.get_by_role("heading", name="Test shop")).to_be_visible()
         return self

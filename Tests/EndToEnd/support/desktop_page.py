@@ -4,6 +4,14 @@ from __future__ import annotations
 
 from playwright.sync_api import FilePayload, Locator, Page, expect
 
+IN_MORE_MENU = {"Hold", "Pause", "Park", "Consult", "Return to queue", "Return to bin"}
+
+
+def choose_more(root: Locator | Page, entry: str) -> None:
+    """Chooses an entry of the More menu of the conversation within `root`."""
+    root.get_by_role("button", name="More", exact=True).click()
+    root.get_by_role("menuitem", name=entry, exact=True).click()
+
 
 class DesktopPage:
     """Drives the desktop as an agent does. Methods that take `about` pick the offer or work that contains this text."""
@@ -124,8 +132,15 @@ class DesktopPage:
         self.response_names.get_by_text(name, exact=True).click()
 
     def act(self, name: str) -> None:
-        """Presses one of the conversation's buttons, such as "Hold" or "Complete transfer"."""
-        self.conversation.get_by_role("button", name=name, exact=True).click()
+        """Runs one of the conversation's actions, such as "Hold" or "Complete transfer"."""
+        if name in IN_MORE_MENU:
+            self.more(name)
+        else:
+            self.conversation.get_by_role("button", name=name, exact=True).click()
+
+    def more(self, entry: str) -> None:
+        """Chooses an entry of the header's More menu."""
+        choose_more(self.conversation, entry)
 
     def hand_over(self, action: str, target: str, note: str = "") -> None:
         """Transfers to, or consults, a queue or an agent. `action` is "Transfer" or "Consult"."""

@@ -29,7 +29,10 @@ def press(screen, name):
 
 def invite(screen, action, search, option):
     """Finds a colleague in the dialog of "Transfer" or "Consult", and confirms."""
-    press(screen, action)
+    if "/desktop/" in screen.page.url:
+        screen.act(action)
+    else:
+        press(screen, action)
     dialog = screen.page.get_by_role("dialog")
     dialog.get_by_role("combobox").fill(search)
     dialog.get_by_role("option", name=option).click()

@@ -146,7 +146,7 @@ def test_an_agent_asks_colleagues_beside_a_conversation(centre, people):
     desktop = DesktopPage(people.signed_in(customer.agent, f"/desktop/{customer.id}"))
     pane = TeamPage(desktop.page, desktop.page.get_by_role("region", name="Ask a colleague"))
 
-    desktop.page.get_by_role("button", name="Ask a colleague").click()
+    desktop.more("Ask a colleague")
     pane.pick("Sue Park")
     pane.send("Do you know?")
     pane.press("Ask another colleague")

@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 
 from support.cobrowse_pages import CustomerSide, open_shop
 from support.crm_host import CrmHost
+from support.desktop_page import choose_more
 from support.images import png
 from support.team import TeamChat
 from support.team_page import TeamPage
@@ -27,7 +28,7 @@ def chat(centre, people, crm):
 def test_the_agent_sees_the_customers_page(chat):
     _, host, shop = chat
 
-    host.desktop.get_by_role("button", name="Start co-browsing").click()
+    choose_more(host.desktop, "Start co-browsing")
     CustomerSide(shop).press("Start sharing")
     shop.get_by_label("Town").fill("Keswick")
 
@@ -51,7 +52,7 @@ def test_the_agent_sends_a_colleague_a_picture_and_gets_a_reply(centre, chat):
     ben = centre.user("Ben Ito", ["businessUser"])
     pane = TeamPage(host.page, host.desktop.get_by_role("dialog", name="Ask a colleague"))
 
-    host.desktop.get_by_role("button", name="Ask a colleague").click()
+    choose_more(host.desktop, "Ask a colleague")
     pane.pick("Ben Ito")
     pane.root.locator("input[type=file]").set_input_files({"name": "a.png", "mimeType": "image/png", "buffer": png(9)})
     pane.composer.fill("Is this our jacket?")

@@ -31,7 +31,7 @@ def connect_call(centre, people):
 def test_CE27_check_2_only_the_right_key_starts_a_session_and_only_one(stack, centre, people):
     pair = connect_call(centre, people)
     agent, customer = pair.agent, pair.customer
-    agent.press("Start co-browsing")
+    agent.start()
     first = agent.key.inner_text()
 
     customer.enter_key("000 000")
@@ -44,7 +44,7 @@ def test_CE27_check_2_only_the_right_key_starts_a_session_and_only_one(stack, ce
         customer.enter_key(first)
     assert answer.value.status == 404 and "startedAt" not in pair.session
 
-    agent.press("Start co-browsing")
+    agent.start()
     second = agent.key.inner_text()
     customer.enter_key(second)
     expect(agent.copy.get_by_text("Alder rain jacket")).to_be_visible()
@@ -74,7 +74,7 @@ def test_CE27_check_8_an_idle_session_ends_and_the_conversation_continues(stack,
 
 def test_CE27_check_8_the_session_of_a_call_stays_open(stack, centre, people):
     pair = connect_call(centre, people)
-    pair.agent.press("Start co-browsing")
+    pair.agent.start()
     pair.customer.enter_key(pair.agent.key.inner_text())
     expect(pair.agent.copy.get_by_text("Alder rain jacket")).to_be_visible()
 

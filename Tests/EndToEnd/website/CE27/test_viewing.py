@@ -68,7 +68,7 @@ def test_CE27_check_10_nothing_is_shown_without_consent(centre, people):
     pair = connect(centre, people)
     traffic = Traffic(pair.customer.page, pair.agent.page)
 
-    pair.agent.press("Start co-browsing")
+    pair.agent.start()
 
     expect(pair.customer.dialog).to_contain_text("Ann Lee asks to see this page")
     expect(pair.desktop.conversation).to_contain_text("Waiting for the customer to agree")

@@ -15,7 +15,7 @@ def test_a_caller_shares_a_page_from_the_sites_own_button_until_the_call_ends(ce
     agent = AgentSide(people.signed_in(ann.user, f"/desktop/{conversation}"))
     customer = CustomerSide(open_shop(people, deployment))
 
-    agent.press("Start co-browsing")
+    agent.start()
     customer.page.evaluate("void (window.tandemChatReady ??= []).push((chat) => chat.coBrowse())")
     customer.enter_key(agent.key.inner_text())
     expect(agent.copy.get_by_text("Alder rain jacket")).to_be_visible()

@@ -91,7 +91,7 @@ def test_the_copy_follows_styles_scrolling_dialogs_and_size(centre, people):
 def test_both_sides_see_pointers_and_marks_and_are_accessible(centre, people):
     pair = connect(centre, people)
     agent, customer = pair.agent, pair.customer
-    agent.press("Start co-browsing")
+    agent.start()
     expect(customer.dialog).to_be_visible()
     for page in (agent.page, customer.page):
         assert_accessible(page)

@@ -69,7 +69,7 @@ def test_an_invalid_selector_shares_nothing(centre, people, rule):
     traffic, logged = Traffic(pair.customer.page), []
     pair.customer.page.on("console", lambda message: logged.append(message.text))
 
-    pair.agent.press("Start co-browsing")
+    pair.agent.start()
     pair.customer.press("Start sharing")
 
     expect(pair.agent.pane).to_contain_text("a masking or blocking rule of this site is invalid")

@@ -4,13 +4,19 @@ import { MessageCards, QuickReplies } from "../ui";
 import { extensionOf } from "./extension";
 import { PostBody } from "./PostBody";
 
-interface TranscriptMessageProps extends Pick<BubbleProps, "author" | "isMine" | "timeZone" | "delivery" | "footer"> {
+interface TranscriptMessageProps
+  extends Pick<BubbleProps, "author" | "isMine" | "timeZone" | "delivery" | "footer" | "actions"> {
   conversation: string;
   channel: ConversationChannel | undefined;
   message: Message;
   /** The loaded messages, which show the buttons that the customer has selected. */
   messages: readonly Message[];
   isGrouped?: boolean;
+}
+
+/** Whether replies are written in chat markup. Mail has its own formatting, and a social post is sent as typed. */
+export function hasChatMarkup(channel: ConversationChannel | undefined): boolean {
+  return channel?.account.mediaType !== "email" && channel?.account.mediaType !== "social";
 }
 
 /** A stored message, drawn by its channel's renderer. */
@@ -35,6 +41,7 @@ export function TranscriptMessage({
       from={from}
       time={time}
       text={text}
+      isFormatted={from !== "customer" && hasChatMarkup(channel)}
       isGrouped={isGrouped}
       files={{ conversation, attachments }}
       body={props && ((bubble) => <MessageBody {...props}>{bubble}</MessageBody>)}

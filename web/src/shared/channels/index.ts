@@ -11,4 +11,4 @@ export {
   type ReplyDraft,
 } from "./extension";
 export { describeSource } from "./optOutSource";
-export { TranscriptMessage } from "./TranscriptMessage";
+export { hasChatMarkup, TranscriptMessage } from "./TranscriptMessage";

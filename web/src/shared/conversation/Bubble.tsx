@@ -19,6 +19,10 @@ export interface BubbleProps {
   /** Continues the previous bubble's group, so the author is not shown again. */
   isGrouped: boolean;
   text: string;
+  /** Shows the text's chat markup as formatting. */
+  isFormatted?: boolean;
+  /** A menu beside the message, shown on hover and focus. */
+  actions?: ReactNode;
   /** Wraps or replaces the bubble that holds the text. */
   body?: (bubble: ReactNode) => ReactNode;
   files?: { conversation: string; attachments: readonly Attachment[] };
@@ -37,6 +41,8 @@ export function Bubble({
   timeZone,
   isGrouped,
   text,
+  isFormatted,
+  actions,
   body = (bubble) => bubble,
   files,
   delivery,
@@ -58,7 +64,7 @@ export function Bubble({
       {body(
         text && (
           <div className="message-bubble" title={formatDateTime(time, timeZone)}>
-            <TextContent text={text} />
+            <TextContent text={text} isFormatted={isFormatted} />
           </div>
         ),
       )}
@@ -67,6 +73,7 @@ export function Bubble({
       ))}
       {children}
       {footer && <div className="message-footer">{footer}</div>}
+      {actions && <div className="message-actions">{actions}</div>}
     </div>
   );
 }

@@ -14,6 +14,10 @@ export interface Command {
   keywords?: string;
   /** The palette lists higher priorities first. The default is 0; commands that are always there use less. */
   priority?: number;
+  /** Also lists the command in this group of the open conversation's More menu. */
+  menu?: "handle" | "organize" | "help";
+  /** A shorter label for that menu. */
+  menuLabel?: string;
   run: () => void;
 }
 

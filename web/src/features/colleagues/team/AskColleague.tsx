@@ -11,7 +11,7 @@ export function useIsAsking(conversation: string): boolean {
   return useStore(useTeam().asking)[conversation] !== undefined;
 }
 
-export function AskColleagueButton({ conversation }: { conversation: string }) {
+export function AskColleagueCommand({ conversation }: { conversation: string }) {
   const team = useTeam();
   const isAsking = useIsAsking(conversation);
   const run = () => {
@@ -19,8 +19,8 @@ export function AskColleagueButton({ conversation }: { conversation: string }) {
     if (!isAsking && isTextField(document.activeElement)) document.activeElement.blur();
     team.ask(conversation, isAsking ? undefined : "");
   };
-  useCommands([{ id: "team.ask", label: t("ask"), group: t("conversationGroup"), icon: askIcon, run }]);
-  return <IconButton icon={askIcon} label={t("ask")} aria-pressed={isAsking} onClick={run} />;
+  useCommands([{ id: "team.ask", label: t("ask"), group: t("conversationGroup"), icon: askIcon, menu: "help", run }]);
+  return null;
 }
 
 /** Team chat beside a customer's conversation, or above it if the screen has no room. */

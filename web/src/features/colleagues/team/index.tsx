@@ -8,7 +8,7 @@ import { TeamProvider } from "./TeamProvider";
 import { t } from "./texts";
 import { UnreadTotal } from "./Unread";
 
-export { AskColleagueButton, AskColleaguePane, useIsAsking } from "./AskColleague";
+export { AskColleagueCommand, AskColleaguePane, useIsAsking } from "./AskColleague";
 export { TeamProvider, UnreadTotal as TeamUnread };
 
 export const teamArea: Area = {

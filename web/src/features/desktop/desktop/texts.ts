@@ -95,6 +95,9 @@ export const t = defineTexts({
   backToWork: "Back to my work",
   conversationMissing: "This conversation is not available",
   conversationMissingHint: "It does not exist, or it has never been with you.",
+  more: "More",
+  moreActions: "More actions",
+  endForEveryone: "End the call for everyone",
   "action.hold": "Hold",
   "action.resume": "Resume",
   "action.park": "Park",
@@ -158,6 +161,9 @@ export const t = defineTexts({
 
   // Thread
   messages: "Messages",
+  messageActions: "Message actions",
+  copyText: "Copy text",
+  copied: "Copied.",
   today: "Today",
   automaticMessage: "Automatic message",
   joined: "{agent} joined from {queue}",

@@ -1,3 +1,4 @@
+import transferIcon from "icons/arrow-left-right.svg";
 import pauseIcon from "icons/pause-fill.svg";
 import startIcon from "icons/record-circle.svg";
 import recordIcon from "icons/record-fill.svg";
@@ -6,6 +7,7 @@ import type { PhoneCall } from "../../../../shared/api/generated";
 import { CallBar, useCall, useCallOnScreen, useSoftphone } from "../../../../shared/phone";
 import { Recordings } from "../../../../shared/recordings";
 import { Badge, Banner, Button, Tooltip, useCommands, useRunOnce } from "../../../../shared/ui";
+import { CommandButton } from "../conversation/CommandButton";
 import { hasVoicemail } from "../model/identity";
 import type { Work } from "../model/work";
 import { t as desktopText } from "../texts";
@@ -30,6 +32,11 @@ export function CallSection({ work }: { work: Work }) {
             <RecordButton call={call.id} />
           )}
           {call.hasSecureFlows && call.state === "connected" && canHold && <PaymentButton call={call.id} />}
+          {isOwner && (
+            <CommandButton command="desktop.transfer" icon={transferIcon}>
+              {desktopText("action.transfer")}
+            </CommandButton>
+          )}
         </CallBar>
       )}
       <Authentication data={work.data} />

@@ -10,11 +10,10 @@ import "./CoBrowse.css";
 
 const SharedPage = lazy(async () => ({ default: (await import("./SharedPage")).SharedPage }));
 
-export function CoBrowseButton({ coBrowse: { start } }: { coBrowse: CoBrowse }) {
+export function CoBrowseCommand({ coBrowse: { start } }: { coBrowse: CoBrowse }) {
   const command = { id: "desktop.coBrowse", label: t("start"), group: desktopText("conversation"), icon: coBrowseIcon };
-  useCommands(start ? [{ ...command, run: () => void start.run() }] : []);
-  if (!start) return null;
-  return <IconButton icon={coBrowseIcon} label={t("start")} busy={start.busy} onClick={() => start.run()} />;
+  useCommands(start ? [{ ...command, menu: "help", run: () => void start.run() }] : []);
+  return null;
 }
 
 /** The request with its code while the customer decides, and afterwards why the session has ended. */

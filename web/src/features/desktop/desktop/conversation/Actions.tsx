@@ -11,15 +11,16 @@ import resumeIcon from "icons/play-circle.svg";
 import { useEffect, useState } from "react";
 import type { PhoneCall } from "../../../../shared/api/generated";
 import { useCall } from "../../../../shared/phone";
-import { Button, Tooltip, toast, toastError, useCommands, useRunOnce } from "../../../../shared/ui";
+import { toast, toastError, useCommands, useRunOnce } from "../../../../shared/ui";
 import { CompleteDialog } from "../../../../shared/workitem";
 import { recoverFocus } from "../composer/useTextField";
-import { allowedActions, type Work } from "../model/work";
+import { allowedActions, hasCompany, type Work } from "../model/work";
 import { shortcuts } from "../shortcuts";
 import { useDesktop } from "../state/context";
 import { type TaskAction, taskActions } from "../task/actions";
 import { t as taskText } from "../task/texts";
 import { t } from "../texts";
+import { CommandButton } from "./CommandButton";
 import { commandsFor } from "./commands";
 import { EndDialog } from "./EndDialog";
 import { HandOverDialog } from "./HandOverDialog";
@@ -38,10 +39,14 @@ const looks: Record<TaskAction, { icon: string; shortcut: string }> = {
   leave: { icon: leaveIcon, shortcut: shortcuts.end },
 };
 
-/** The call bar has Hold, and a call with a third party or in a secure flow can only be ended. */
-function suitsCall(action: TaskAction, { guest, state }: PhoneCall): boolean {
-  if (action === "end" || action === "leave") return true;
-  return action !== "hold" && action !== "resume" && !guest && (state === "connected" || state === "held");
+/**
+ * The call bar has Hold and Hang up, and a call with a third party or in a secure flow cannot be handed over. Ending
+ * differs from hanging up only while others are in the call.
+ */
+function suitsCall(action: TaskAction, { guest, state }: PhoneCall, work: Work): boolean {
+  if (action === "end") return !!guest || hasCompany(work);
+  if (action === "hold" || action === "resume" || action === "leave") return false;
+  return !guest && (state === "connected" || state === "held");
 }
 
 function labelledActions(work: Work): { action: TaskAction; label: string; command: string }[] {
@@ -72,13 +77,16 @@ export function Actions({ work }: { work: Work }) {
     if (!dialog) recoverFocus();
   }, [dialog, work.state]);
   const call = useCall(work.id);
-  const actions = labelledActions(work).filter(({ action }) => !call || suitsCall(action, call));
+  const actions = labelledActions(work).filter(({ action }) => !call || suitsCall(action, call, work));
   const { item, worktype } = work.data;
   const group = item ? taskText("workItem") : t("conversation");
+  const ending = work.segment?.role === "owner" ? "end" : "leave";
   useCommands([
-    ...actions.map(({ action, command }) => ({
+    ...actions.map(({ action, label, command }) => ({
       id: `desktop.${action}`,
       label: command,
+      menu: action === "transfer" || (action === ending && !call) ? undefined : ("handle" as const),
+      menuLabel: action === "end" ? t("endForEveryone") : label,
       group,
       priority: 1,
       ...looks[action],
@@ -89,29 +97,27 @@ export function Actions({ work }: { work: Work }) {
       label: t("requestWrapUp"),
       group,
       icon: wrapUpIcon,
+      menu: "handle",
       run: () => commands.requestWrapUp().then(() => toast(t("wrapUpRequested")), toastError),
     },
   ]);
   return (
-    <div className="conversation-actions">
-      {actions.map(({ action, label, command }) => (
-        // Hold and Resume share a key, so that the button keeps the focus when it changes.
-        <Tooltip key={looks[action].shortcut} text={command} shortcut={looks[action].shortcut}>
-          <Button
-            variant={action === "end" || action === "leave" ? "secondary" : "ghost"}
-            icon={looks[action].icon}
-            aria-label={label}
-            onClick={() => run(action)}
-          >
-            <span className="conversation-action-label">{label}</span>
-          </Button>
-        </Tooltip>
-      ))}
+    <>
+      {!call && (
+        <div className="conversation-actions">
+          <CommandButton command="desktop.transfer" variant="ghost" icon={transferIcon}>
+            {t("action.transfer")}
+          </CommandButton>
+          <CommandButton command={`desktop.${ending}`} icon={looks[ending].icon}>
+            {item ? taskText(`action.${ending}`) : t(`action.${ending}`)}
+          </CommandButton>
+        </div>
+      )}
       {dialog === "end" && item && (
         <CompleteDialog item={item} worktype={worktype} onComplete={commands.complete} onClose={close} />
       )}
       {dialog === "end" && !item && <EndDialog work={work} onClose={close} />}
       {(dialog === "consult" || dialog === "transfer") && <HandOverDialog work={work} kind={dialog} onClose={close} />}
-    </div>
+    </>
   );
 }

@@ -1,9 +1,8 @@
 import backIcon from "icons/chevron-left.svg";
 import suggestionsIcon from "icons/lightbulb.svg";
 import detailsIcon from "icons/person-lines-fill.svg";
-import type { ReactNode } from "react";
 import { navigate } from "../../../../shared/router";
-import { Avatar, Badge, Icon, IconButton, mediumOf } from "../../../../shared/ui";
+import { Avatar, Icon, IconButton, mediumOf } from "../../../../shared/ui";
 import { t as assistText } from "../assist/texts";
 import { Stopwatch } from "../Countdown";
 import { appearanceOf } from "../channel/appearance";
@@ -11,9 +10,11 @@ import { addressBesideName, personName, queueNameOf, titleOf, topicOf } from "..
 import type { Work } from "../model/work";
 import { desktopPath } from "../paths";
 import { shortcuts } from "../shortcuts";
+import { conversationTools, nameBadges } from "../slots";
 import { t } from "../texts";
 import { StateBadge } from "../work/StateBadge";
 import { Actions } from "./Actions";
+import { MoreMenu } from "./MoreMenu";
 
 interface HeaderProps {
   work: Work;
@@ -23,11 +24,9 @@ interface HeaderProps {
   onShowDetails?: () => void;
   /** Given on such a screen if the queue has a copilot. */
   onShowSuggestions?: () => void;
-  /** Further buttons, before the actions. */
-  children?: ReactNode;
 }
 
-export function ConversationHeader({ work, isPreview, onShowDetails, onShowSuggestions, children }: HeaderProps) {
+export function ConversationHeader({ work, isPreview, onShowDetails, onShowSuggestions }: HeaderProps) {
   const { data, state, segment } = work;
   const { icon, label } = appearanceOf(data);
   const about = data.channel ? [label, topicOf(data), addressBesideName(data)] : [topicOf(data) ?? label];
@@ -43,13 +42,11 @@ export function ConversationHeader({ work, isPreview, onShowDetails, onShowSugge
           {data.channel && <Icon icon={icon} />}
           <h2 className="truncate">{titleOf(data)}</h2>
           <StateBadge state={state} />
+          {nameBadges.map((NameBadge) => (
+            <NameBadge key={nameBadges.indexOf(NameBadge)} work={work} />
+          ))}
         </div>
         <p className="truncate" title={facts.join(" · ")}>
-          {data.conversation?.customerUnverified && (
-            <>
-              <Badge tone="warning">{t("unverified")}</Badge>{" "}
-            </>
-          )}
           {segment?.connectedAt && (
             <>
               <Stopwatch since={segment.connectedAt} />
@@ -59,8 +56,6 @@ export function ConversationHeader({ work, isPreview, onShowDetails, onShowSugge
           {facts.join(" · ")}
         </p>
       </div>
-      {children}
-      {segment && !isPreview && <Actions work={work} />}
       {onShowSuggestions && (
         <IconButton icon={suggestionsIcon} label={assistText("suggestions")} onClick={onShowSuggestions} />
       )}
@@ -72,6 +67,11 @@ export function ConversationHeader({ work, isPreview, onShowDetails, onShowSugge
           onClick={onShowDetails}
         />
       )}
+      {segment && !isPreview && <Actions work={work} />}
+      <MoreMenu />
+      {conversationTools.map((Tool) => (
+        <Tool key={conversationTools.indexOf(Tool)} work={work} />
+      ))}
     </header>
   );
 }

@@ -19,7 +19,7 @@ import {
   useCommands,
   useFileDrop,
 } from "../../../../shared/ui";
-import { AskColleagueButton, AskColleaguePane, useIsAsking } from "../../../colleagues/team";
+import { AskColleagueCommand, AskColleaguePane, useIsAsking } from "../../../colleagues/team";
 import { SuggestionPanel } from "../assist/SuggestionPanel";
 import { TopSuggestion } from "../assist/TopSuggestion";
 import { t as assistText } from "../assist/texts";
@@ -28,7 +28,7 @@ import { CallSection } from "../call/CallSection";
 import { CampaignPanel } from "../campaign/CampaignPanel";
 import { useCampaign } from "../campaign/useCampaign";
 import { PossibleOptOut } from "../channel/PossibleOptOut";
-import { CoBrowseBanner, CoBrowseButton, CoBrowsePane } from "../cobrowse/CoBrowse";
+import { CoBrowseBanner, CoBrowseCommand, CoBrowsePane } from "../cobrowse/CoBrowse";
 import { useCoBrowse } from "../cobrowse/useCoBrowse";
 import { Composer, type ComposerHandle } from "../composer/Composer";
 import { CustomerDetails } from "../customer/CustomerDetails";
@@ -136,7 +136,16 @@ function LoadedConversation({ work }: { work: Work }) {
       ? [{ id: "desktop.link", label: t("linkCustomer"), group, icon: linkIcon, run: link }]
       : []),
     ...(servesCustomer(work)
-      ? [{ id: "desktop.callback", label: t("scheduleCallback"), group, icon: callbackIcon, run: callBack }]
+      ? [
+          {
+            id: "desktop.callback",
+            label: t("scheduleCallback"),
+            group,
+            icon: callbackIcon,
+            menu: "organize" as const,
+            run: callBack,
+          },
+        ]
       : []),
   ]);
   const details = (
@@ -169,10 +178,9 @@ function LoadedConversation({ work }: { work: Work }) {
           isPreview={campaign.data?.isPreview}
           onShowDetails={isWide ? undefined : showDetails}
           onShowSuggestions={assist.isEnabled && !isWide ? showSuggestions : undefined}
-        >
-          <CoBrowseButton coBrowse={coBrowse} />
-          <AskColleagueButton conversation={id} />
-        </ConversationHeader>
+        />
+        <AskColleagueCommand conversation={id} />
+        <CoBrowseCommand coBrowse={coBrowse} />
         {isSpoken(data.conversation?.mediaType) && <CallSection work={work} />}
         <StatusBanner work={work} />
         <CoBrowseBanner coBrowse={coBrowse} />

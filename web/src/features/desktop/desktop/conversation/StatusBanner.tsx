@@ -12,6 +12,7 @@ import type { Work } from "../model/work";
 import { useDesktop, useDraft } from "../state/context";
 import { t as taskText } from "../task/texts";
 import { t } from "../texts";
+import { CommandButton } from "./CommandButton";
 import { commandsFor } from "./commands";
 
 /** Explains a state other than the ordinary one, and offers the next steps that belong to it. */
@@ -21,16 +22,22 @@ export function StatusBanner({ work }: { work: Work }) {
   const [draft] = useDraft(work.id);
   if (call?.guest && work.segment?.role === "owner") return <GuestBanner call={call} guest={call.guest} />;
   if (call && (work.state === "active" || work.state === "held")) return <ConferenceBanner work={work} />;
+  const undo = (action: "resume" | "unpark") =>
+    work.segment?.role === "owner" && (
+      <CommandButton command={`desktop.${action}`} size="small">
+        {t(`action.${action}`)}
+      </CommandButton>
+    );
   switch (work.state) {
     case "held":
       return (
-        <Banner flush tone="warning" icon={holdIcon}>
+        <Banner flush tone="warning" icon={holdIcon} action={undo("resume")}>
           {item ? taskText(item.paused ? "hint.paused" : "hint.held") : t("heldHint")}
         </Banner>
       );
     case "parked":
       return (
-        <Banner flush tone="neutral" icon={parkIcon}>
+        <Banner flush tone="neutral" icon={parkIcon} action={undo(item?.paused ? "resume" : "unpark")}>
           {item ? taskText("hint.parked") : t(hasReply(draft) ? "parkedWithReply" : "parkedHint")}
         </Banner>
       );

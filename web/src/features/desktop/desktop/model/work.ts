@@ -82,12 +82,17 @@ function countUnread({ transcript, marks, notes = [], seenNotes }: ConversationD
   return talk + transcript.messages.filter(({ from, number }) => from === "customer" && number > read).length;
 }
 
-/** Returns what the cluster lets the agent do now, in the order of the buttons. */
-export function allowedActions({ state, segment, data }: Work): WorkAction[] {
+/** Whether a colleague is being consulted or has joined. */
+export function hasCompany({ data }: Work): boolean {
+  return !!data.conversation?.participants?.some(({ role }) => role === "consult" || role === "conference");
+}
+
+/** Returns what the cluster lets the agent do now, in the order of the menu. */
+export function allowedActions(work: Work): WorkAction[] {
+  const { state, segment } = work;
   if (!segment) return [];
   if (segment.role !== "owner") return ["leave"];
-  const hasCompany = data.conversation?.participants?.some(({ role }) => role === "consult" || role === "conference");
-  if (hasCompany || state === "dialing") return ["end"];
+  if (hasCompany(work) || state === "dialing") return ["end"];
   if (state === "parked") return ["unpark", "transfer", "end"];
   return state === "held" ? ["resume", "park", "transfer", "end"] : ["hold", "park", "consult", "transfer", "end"];
 }

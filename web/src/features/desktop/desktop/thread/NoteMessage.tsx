@@ -1,11 +1,23 @@
 import type { Note } from "../../../../shared/api/generated";
 import { Bubble } from "../../../../shared/conversation";
+import type { ConversationData } from "../model/conversationData";
 import { useDesktop } from "../state/context";
 import { t } from "../texts";
+import { MessageMenu } from "./MessageMenu";
 
 /** An internal note, or talk between consulting agents. The customer sees neither. */
-export function NoteMessage({ note: { kind, author, time, text }, isGrouped }: { note: Note; isGrouped: boolean }) {
+export function NoteMessage({ note, data, isGrouped }: { note: Note; data: ConversationData; isGrouped: boolean }) {
+  const { kind, author, time, text } = note;
   const isMine = author.id === useDesktop().me;
-  const name = isMine ? t("you") : author.name;
-  return <Bubble from={kind} author={name} isMine={isMine} time={time} isGrouped={isGrouped} text={text} />;
+  return (
+    <Bubble
+      from={kind}
+      author={isMine ? t("you") : author.name}
+      isMine={isMine}
+      time={time}
+      isGrouped={isGrouped}
+      text={text}
+      actions={<MessageMenu data={data} note={note} />}
+    />
+  );
 }

@@ -9,8 +9,14 @@ import { joinLines } from "../model/unsent";
 import { useDesktop } from "../state/context";
 import { t } from "../texts";
 
+interface OutgoingMessageProps {
+  entry: Outgoing;
+  isGrouped: boolean;
+  isFormatted?: boolean;
+}
+
 /** A reply or note that is being sent, or that failed. */
-export function OutgoingMessage({ entry, isGrouped }: { entry: Outgoing; isGrouped: boolean }) {
+export function OutgoingMessage({ entry, isGrouped, isFormatted }: OutgoingMessageProps) {
   const { conversation, kind, text, attachments, createdAt, state, reason } = entry;
   const waitsForDatabase = useStore(isDegraded) && needsDatabase(entry);
   const isDelayed = useStore(connectionState) !== "live" || reason !== undefined || waitsForDatabase;
@@ -27,6 +33,7 @@ export function OutgoingMessage({ entry, isGrouped }: { entry: Outgoing; isGroup
       time={createdAt}
       isGrouped={isGrouped}
       text={text}
+      isFormatted={isFormatted && kind === "reply"}
       files={{ conversation, attachments }}
       delivery={state === "sending" ? "sending" : "failed"}
       footer={state === "sending" ? progress : <Failure entry={entry} />}

@@ -5,6 +5,7 @@ import { type ConversationData, nameOf } from "../model/conversationData";
 import { titleOf } from "../model/identity";
 import { useDesktop } from "../state/context";
 import { t } from "../texts";
+import { MessageMenu } from "./MessageMenu";
 
 interface StoredMessageProps {
   message: Message;
@@ -31,6 +32,7 @@ export function StoredMessage({ message, data, isGrouped, isLastReply }: StoredM
       isMine={isMine}
       isGrouped={isGrouped}
       delivery={delivery?.state}
+      actions={<MessageMenu data={data} message={message} />}
       footer={
         choice
           ? t("choice", { payload: choice.payload })

@@ -1,4 +1,5 @@
 import { serverNow } from "../../../../shared/api";
+import { hasChatMarkup } from "../../../../shared/channels";
 import { SummaryCard } from "../../../../shared/conversation";
 import { formatDate, formatTime } from "../../../../shared/text";
 import { type ConversationData, nameOf } from "../model/conversationData";
@@ -37,11 +38,11 @@ export function ThreadEntry({ entry, data, isGrouped, lastReply }: ThreadEntryPr
         />
       );
     case "note":
-      return <NoteMessage note={entry.note} isGrouped={isGrouped} />;
+      return <NoteMessage note={entry.note} data={data} isGrouped={isGrouped} />;
     case "summary":
       return <SummaryCard entry={entry.placed} agentName={(id) => nameOf(data.names, "agents", id)} />;
     case "outgoing":
-      return <OutgoingMessage entry={entry.outgoing} isGrouped={isGrouped} />;
+      return <OutgoingMessage entry={entry.outgoing} isFormatted={hasChatMarkup(data.channel)} isGrouped={isGrouped} />;
   }
 }
 

@@ -19,11 +19,13 @@ import type { Work } from "../model/work";
 import { conversationPath } from "../paths";
 import { usePresence } from "../presence/usePresence";
 import { shortcuts } from "../shortcuts";
+import { workGroups } from "../slots";
 import { useAgent, useDesktop } from "../state/context";
 import { MyBins } from "../task/MyBins";
 import { t } from "../texts";
 import { FailedOpenings } from "./FailedOpenings";
 import { MyQueues } from "./MyQueues";
+import { WorkGroup } from "./WorkGroup";
 import { WorkRow } from "./WorkRow";
 import "./WorkPane.css";
 
@@ -51,11 +53,13 @@ export function WorkPane({ selected }: { selected: string | undefined }) {
         {work.length === 0 ? <NoWork /> : <ul>{current.map(row)}</ul>}
         <FailedOpenings selected={selected} />
         {panel.length > 0 && (
-          <>
-            <h2>{channelText("panelQueue")}</h2>
+          <WorkGroup label={channelText("panelQueue")} badge={panel.length} startsOpen>
             <ul aria-label={channelText("panelQueue")}>{panel.map(row)}</ul>
-          </>
+          </WorkGroup>
         )}
+        {workGroups.map((Group) => (
+          <Group key={workGroups.indexOf(Group)} selected={selected} />
+        ))}
       </nav>
       {installedExtensions.map(
         ({ mediaType, WorkPaneSection }) =>

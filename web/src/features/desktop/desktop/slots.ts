@@ -1,0 +1,21 @@
+// The places where features add to the desktop. Each list is shown in its order.
+
+import type { ComponentType } from "react";
+import { UnverifiedBadge } from "./conversation/UnverifiedBadge";
+import type { Work } from "./model/work";
+import { copyText, type MessageAction } from "./thread/messageAction";
+
+/**
+ * Mounted while a conversation is open, also after its end. A tool calls `useCommands` with `menu` to add entries to
+ * the More menu, and renders only its dialogs.
+ */
+export const conversationTools: ComponentType<{ work: Work }>[] = [];
+
+/** Beside the customer's name in the header. */
+export const nameBadges: ComponentType<{ work: Work }>[] = [UnverifiedBadge];
+
+/** The menu of a stored message or note. */
+export const messageActions: MessageAction[] = [copyText];
+
+/** Below the agent's conversations. Each renders a `WorkGroup`, or nothing. */
+export const workGroups: ComponentType<{ selected: string | undefined }>[] = [];
