@@ -32,7 +32,7 @@ package enum RequestClass: Sendable {
         let reads = [
             "/audit", "/bot-statistics", "/flow-statistics", "/knowledge-bases/{}/report", "/queues/{}/fairness",
             "/statistics", "/statistics/continuity", "/tracking-sites/{}/funnel", "/tracking-sites/{}/visits",
-            "/workitems/summary",
+            "/workitems/summary", "/conversation-search",
         ]
         var routes: [(String, String, RequestClass)] = newWork.map { ("POST", $0, .newWork) }
         routes += posts.map { ("POST", $0, .background) }
@@ -46,7 +46,7 @@ package enum RequestClass: Sendable {
         "phone", "segments", "widget", "workitems",
     ]
     /// The last segments of paths that wait for a model or another system, whose delay is no load of this server.
-    private static let outsideCalls: Set<String> = ["script", "suggestions", "wrap-up-proposal"]
+    private static let outsideCalls: Set<String> = ["remote-pictures", "script", "suggestions", "wrap-up-proposal"]
 
     /// - Parameter path: the decoded segments below `/api/v1`.
     package init?(method: String, path: [String]) {

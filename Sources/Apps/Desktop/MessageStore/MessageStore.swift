@@ -70,6 +70,7 @@ package enum MessageStore: Feature {
 
     package static func declare(in declarations: inout Registry.Declarations) {
         declarations.provide((any RollbackRepair.Type).self, by: Self.self)
+        declarations.provide((any ConversationTextSource.Type).self, by: Self.self)
     }
 
     package static func install(in registry: inout Registry, _ services: Services) {

@@ -88,6 +88,8 @@ public struct Segment: Decodable, Sendable, Equatable {
     public let wrapUpCode: String?
     /// Whether the queue set the code because the agent chose none in time.
     public let wrapUpByDefault: Bool?
+    /// The agent's notes from the wrap-up.
+    public let notes: String?
 
     public var roleValue: SegmentRole { SegmentRole(rawValue: role) }
     public var stateValue: SegmentState { SegmentState(rawValue: state) }
