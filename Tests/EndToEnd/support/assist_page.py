@@ -31,6 +31,10 @@ class AssistPage(DesktopPage):
         self.press(title, title)
         expect(self.suggestion(title).get_by_role("button", expanded=True)).to_be_visible()
 
+    def edit_summary(self) -> None:
+        """Turns the proposed summary into its three fields."""
+        self.act("Edit summary")
+
     def record_requests(self) -> list[str]:
         """Returns a list that collects the last part of the path of each later POST, such as `suggestions`."""
         names: list[str] = []

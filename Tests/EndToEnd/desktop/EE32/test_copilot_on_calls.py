@@ -23,6 +23,7 @@ def test_EE32_check_9_the_summary_of_a_call_has_no_card_number_or_social_securit
 
     talk.desktop.control("Hang up")
 
+    talk.desktop.act("Edit summary")
     for field in (talk.desktop.summary, talk.desktop.reason, talk.desktop.resolution):
         expect(field).to_have_value(re.compile(r"^Please charge my card •\D*SSN •\D*$"))
     [stored] = centre.admin.get(f"/conversations/{talk.id}/summaries")["summaries"]

@@ -32,6 +32,8 @@ def test_EE32_check_4_an_editable_summary_appears_before_the_wrap_up_closes(assi
     desktop.end()
 
     summary = f"Customer: {REQUEST}\nAgent: {OUTCOME}"
+    expect(desktop.wrap_up_form).to_contain_text(summary)
+    desktop.edit_summary()
     for field, value in [(desktop.summary, summary), (desktop.reason, REQUEST), (desktop.resolution, OUTCOME)]:
         expect(field).to_have_value(value)
         expect(field).to_be_editable()
@@ -49,6 +51,7 @@ def test_EE32_check_5_an_edited_summary_is_stored_and_marked(assisted, people):
     desktop = assisted.desktop(people, chat)
 
     desktop.wrap_up_form.get_by_role("radio", name="Delivery").check()
+    desktop.edit_summary()
     desktop.reason.fill("Lost parcel")
     desktop.summary.fill("Replaced a lost parcel.")
     desktop.summary.press("Control+Enter")

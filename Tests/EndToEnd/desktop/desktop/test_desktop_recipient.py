@@ -133,7 +133,7 @@ def test_a_new_conversation_that_starts_late_does_not_take_the_cursor(open_desk,
         expect(desk.ui.conversation.get_by_role("heading", level=2)).to_have_text(number)
         expect(desk.ui.composer).to_have_value("")
         expect(desk.ui.composer).not_to_be_focused()
-        expect(desk.ui.work.first).to_contain_text("Draft: For Zoe")
+        expect(desk.ui.work.filter(has_text="Zoe Park")).to_contain_text("Draft: For Zoe")
 
 
 @pytest.mark.parametrize("kind", ["mandatory", "optional"])

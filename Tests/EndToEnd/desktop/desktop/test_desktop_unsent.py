@@ -202,13 +202,14 @@ def test_the_note_of_a_completed_task_is_saved(desk, centre):
     assert internal_notes(desk, item) == ["Paid on Monday"]
 
 
-def test_a_second_tab_neither_overwrites_a_draft_nor_offers_a_sent_reply_again(desk):
+def test_two_tabs_show_one_draft_and_do_not_offer_a_sent_reply_again(desk):
     _, conversation = desk.chat()
     first, second = desk.ui, DesktopPage(desk.page.context.new_page())
     second.page.goto(f"/desktop/{conversation}")
     expect(second.composer).to_be_visible()
 
     first.composer.fill("Your refund is on its way")
+    expect(second.composer).to_have_value("Your refund is on its way")
     second.write("Internal note", "Refunded")
     first.page.reload()
     first.conversation.get_by_role("tab", name="Reply").click()
@@ -216,8 +217,6 @@ def test_a_second_tab_neither_overwrites_a_draft_nor_offers_a_sent_reply_again(d
 
     first.composer.press("Enter")
     second.expect_messages(["Hello", "Your refund is on its way"])
-    # Under Playwright every page has the focus all the time.
-    second.page.evaluate("dispatchEvent(new Event('focus'))")
     expect(second.composer).to_have_value("")
 
 

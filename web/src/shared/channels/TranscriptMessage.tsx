@@ -14,9 +14,9 @@ interface TranscriptMessageProps
   isGrouped?: boolean;
 }
 
-/** Whether replies are written in chat markup. Mail has its own formatting, and a social post is sent as typed. */
+/** Whether replies are written in chat markup. Mail has its own formatting. */
 export function hasChatMarkup(channel: ConversationChannel | undefined): boolean {
-  return channel?.account.mediaType !== "email" && channel?.account.mediaType !== "social";
+  return channel?.account.mediaType !== "email";
 }
 
 /** A stored message, drawn by its channel's renderer. */

@@ -3,6 +3,7 @@ import { randomId } from "../../../shared/api";
 import { currentPath, navigate } from "../../../shared/router";
 import { toast } from "../../../shared/ui";
 import { isInField, isTyping, withholdFocus } from "./focus";
+import { byUrgency } from "./model/workOrder";
 import { conversationPath, desktopPath } from "./paths";
 import type { Desktop } from "./state/Desktop";
 import { t } from "./texts";
@@ -77,8 +78,8 @@ export function discardAndMoveOn(desktop: Desktop, id: string): void {
 /** Replaces a conversation that is on screen with the work that needs the agent most. */
 export function moveOn(desktop: Desktop, id: string): void {
   if (currentPath() !== conversationPath(id)) return;
-  const others = desktop.work.get().filter((work) => work.id !== id);
-  const next = others.find(({ unread }) => unread > 0) ?? others.find(({ segment }) => segment) ?? others[0];
+  const others = byUrgency(desktop.work.get()).filter((work) => work.id !== id);
+  const next = others.find(({ state, unread }) => state !== "parked" || unread > 0) ?? others[0];
   const path = next ? conversationPath(next.id) : desktopPath;
   if (isTyping()) withholdFocus(path);
   navigate(path, { replace: true });

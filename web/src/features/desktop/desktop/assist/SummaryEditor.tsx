@@ -1,4 +1,5 @@
-import copyIcon from "icons/arrow-down.svg";
+import copyIcon from "icons/arrow-up.svg";
+import editIcon from "icons/pencil.svg";
 import { useState } from "react";
 import { errorMessage } from "../../../../shared/api";
 import type { SegmentSummary } from "../../../../shared/api/generated";
@@ -40,6 +41,7 @@ function SummaryFields({ work, summary, onCopy }: EditorProps & { summary: Segme
   const [texts, setTexts] = useState<SummaryTexts>(
     unsaved?.texts ?? { text: summary.text, reason: summary.reason, resolution: summary.resolution },
   );
+  const [isEditing, setEditing] = useState(unsaved !== undefined);
   const bind = (name: keyof SummaryTexts) => ({
     dir: "auto",
     value: texts[name],
@@ -54,6 +56,7 @@ function SummaryFields({ work, summary, onCopy }: EditorProps & { summary: Segme
   return (
     <div className="summary-editor">
       <div className="summary-editor-tools">
+        <strong>{t("summary")}</strong>
         <span className="truncate" role="status">
           {unsaved ? unsaved.error === undefined && t("saving") : summaryOrigin(summary)}
         </span>
@@ -62,17 +65,34 @@ function SummaryFields({ work, summary, onCopy }: EditorProps & { summary: Segme
             {t("copyToNotes")}
           </Button>
         )}
+        <Button
+          size="small"
+          variant="ghost"
+          icon={editIcon}
+          aria-expanded={isEditing}
+          onClick={() => setEditing(!isEditing)}
+        >
+          {t("editSummary")}
+        </Button>
       </div>
-      <Field label={t("summary")}>
-        <TextArea rows={4} {...bind("text")} />
-      </Field>
-      <div className="summary-editor-parts">
-        {(["reason", "resolution"] as const).map((name) => (
-          <Field key={name} label={t(name)}>
-            <TextArea rows={2} {...bind(name)} />
+      {isEditing ? (
+        <>
+          <Field label={t("summary")} hideLabel>
+            <TextArea rows={3} {...bind("text")} />
           </Field>
-        ))}
-      </div>
+          <div className="summary-editor-parts">
+            {(["reason", "resolution"] as const).map((name) => (
+              <Field key={name} label={t(name)}>
+                <TextArea rows={2} {...bind(name)} />
+              </Field>
+            ))}
+          </div>
+        </>
+      ) : (
+        <p className="summary-editor-text" dir="auto">
+          {asNotes(texts)}
+        </p>
+      )}
       {unsaved?.error !== undefined && (
         <Banner tone="warning">{t("notSaved", { reason: errorMessage(unsaved.error) })}</Banner>
       )}

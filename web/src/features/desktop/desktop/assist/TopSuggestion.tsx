@@ -1,6 +1,7 @@
 import { Button, Icon, useCommands } from "../../../../shared/ui";
 import type { Work } from "../model/work";
 import { shortcuts } from "../shortcuts";
+import { isObsolete } from "./relevance";
 import { kindIcons, SuggestionButton } from "./SuggestionCard";
 import { t } from "./texts";
 import type { Assist } from "./useAssist";
@@ -12,9 +13,9 @@ interface TopSuggestionProps {
   onShowAll?: () => void;
 }
 
-/** Offers the first suggestion by shortcut and to screen readers, and above the composer until it is used or rejected. */
+/** Offers the first suggestion by shortcut and to screen readers, and above the composer until it is used, rejected or obsolete. */
 export function TopSuggestion({ work, assist, onShowAll }: TopSuggestionProps) {
-  const [top] = assist.suggestions;
+  const top = assist.suggestions.find((each) => !isObsolete(each, work));
   const run = top && assist.actionOf(top);
   const isScript = top?.kind === "script";
   const label = t(isScript ? "launchTop" : "insertTop");

@@ -36,6 +36,7 @@ export const t = defineTexts({
   noProposal: "No summary or suggested outcome is available.",
   saving: "Saving…",
   notSaved: "The summary is not saved. {reason}",
+  editSummary: "Edit summary",
   copyToNotes: "Copy into notes",
   part: "{name}: {value}",
   predicted: "Suggested",

@@ -7,6 +7,7 @@ import { fillPlaceholders, placeholderValues } from "../model/placeholders";
 import { canUseScript, type Work } from "../model/work";
 import { useDesktop } from "../state/context";
 import { type AssistState, LiveAssist } from "./LiveAssist";
+import { isLateOpening } from "./relevance";
 
 export interface Assist extends AssistState {
   live: LiveAssist;
@@ -45,7 +46,10 @@ export function useAssist(work: Work, { insert, showScript }: Targets): Assist {
       live.markCopied(suggestion);
     };
   };
-  return { ...useStore(live.state), live, textOf, actionOf };
+  const state = useStore(live.state);
+  // A used suggestion stays, so that the agent can rate it.
+  const suggestions = state.suggestions.filter((each) => each.isCopied || !isLateOpening(each, work));
+  return { ...state, suggestions, live, textOf, actionOf };
 }
 
 /** Returns the proposal for the wrap-up on screen, once it has been requested. */

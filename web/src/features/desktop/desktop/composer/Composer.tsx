@@ -23,6 +23,7 @@ import { useDesktop, useDraft } from "../state/context";
 import { t } from "../texts";
 import { useMediaQuery } from "../useMediaQuery";
 import { DraftFiles } from "./DraftFiles";
+import { EmojiButton, StickerButton } from "./emoji/PickerButtons";
 import { ResponsePicker } from "./ResponsePicker";
 import { useTextField } from "./useTextField";
 import "./Composer.css";
@@ -187,6 +188,15 @@ export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHa
             onClick={() => setPicker("button")}
           />
           {extensions.length > 0 && <IconButton icon={attachIcon} label={t("attach")} onClick={chooseFile} />}
+          <EmojiButton onPick={insert} />
+          {plan?.limits?.stickers && (
+            <StickerButton
+              onPick={(sticker) => {
+                drafts.attach(id, [sticker]);
+                field.focus();
+              }}
+            />
+          )}
           <span className="composer-hint truncate">{t(entersLines ? "keysForLines" : "keysForSending")}</span>
           <Button
             variant={plan?.isPublic ? "danger" : isReply ? "primary" : "secondary"}

@@ -67,7 +67,6 @@ export function WrapUpForm({ work, wrapUp: { segment, until }, codes, summary, o
         <p className="muted">{summary}</p>
         {until && <Countdown until={until} label={t("timeForWrapUp")} />}
       </div>
-      <SummaryEditor work={work} onCopy={addToNotes} />
       <WrapUpCodes
         codes={codes.items}
         predicted={proposal?.value?.codes ?? []}
@@ -77,6 +76,7 @@ export function WrapUpForm({ work, wrapUp: { segment, until }, codes, summary, o
         onChoose={(wrapUpCode) => updateDraft({ wrapUpCode })}
       />
       <NotesField work={work} hint={isLong ? t("longNotes", { limit: maxWrapUpNotes }) : undefined} />
+      <SummaryEditor work={work} onCopy={addToNotes} />
       {finish.error !== undefined && <Banner tone="danger">{errorMessage(finish.error)}</Banner>}
       <div className="wrap-up-buttons">
         {onSkip && <Button onClick={onSkip}>{t(segment.wrapUpCode ? "close" : "closeWithoutCode")}</Button>}

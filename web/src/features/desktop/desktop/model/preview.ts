@@ -1,11 +1,11 @@
 import type { Message, Note } from "../../../../shared/api/generated";
 import { isSpoken } from "../../../../shared/conversation";
+import { withoutChatMarkup } from "../../../../shared/text/chatMarkup";
 import { t } from "../texts";
 import type { ConversationData } from "./conversationData";
-import type { Outgoing } from "./outgoing";
 
-function summary({ text, attachments }: Pick<Message, "text"> & Pick<Outgoing, "attachments">): string {
-  return text || attachments.map(({ name }) => name).join(", ");
+function summary({ from, text, attachments }: Message): string {
+  return (from === "customer" ? text : withoutChatMarkup(text)) || attachments.map(({ name }) => name).join(", ");
 }
 
 /** Leaves out the keys that a caller has pressed, which say nothing without their questions. */

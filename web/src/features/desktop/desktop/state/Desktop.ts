@@ -1,4 +1,4 @@
-import { api, type CloudEvent, connectionState, events, hasStatus, type ServerEvent } from "../../../../shared/api";
+import { api, type CloudEvent, connectionState, events, type ServerEvent } from "../../../../shared/api";
 import type { Message, Offer } from "../../../../shared/api/generated";
 import { SavedValues, Store } from "../../../../shared/state";
 import { SummaryEdits } from "../assist/SummaryEdits";
@@ -11,13 +11,16 @@ import { LiveAgent } from "./LiveAgent";
 import { LiveConversation } from "./LiveConversation";
 import { Openings } from "./Openings";
 import { Outbox } from "./Outbox";
+import { readOverviews } from "./overviews";
+import { changedConversations, findObsolete } from "./tracking";
 import { UnsentInput } from "./UnsentInput";
 
 /** A failed load needs another attempt, and release 5f47f1c pushes no state. */
 const pollMs = 10_000;
 /** A new conversation is loaded once it is watched, or after this time. */
 const watchLimitMs = 1000;
-const maxFinished = 20;
+/** The same while the page makes its first connection. */
+const firstWatchLimitMs = 3000;
 const itemChanges = ["changed", "cancelled", "completed"] as const;
 
 /** Something that the agent should notice. */
@@ -59,6 +62,8 @@ export class Desktop {
   private closedSegments: string[] = [];
   /** Whether this tab is starting a conversation, whose slot can arrive before its id. */
   private isStarting = false;
+  /** Whether the page's first connection is being made, before whose `ready` no conversation can have missed an event. */
+  private isFirstConnection = connectionState.get() === "connecting";
 
   constructor(readonly me: string) {
     this.agent = new LiveAgent(me);
@@ -75,6 +80,9 @@ export class Desktop {
   /** Starts loading and returns the function that stops it. */
   start(): () => void {
     const subscriptions = [
+      connectionState.subscribe(() => {
+        if (connectionState.get() !== "live") this.isFirstConnection = false;
+      }),
       events.subscribe((frame) => this.receive(frame)),
       this.agent.data.subscribe(() => this.followAgent()),
       this.drafts.start(),
@@ -110,6 +118,7 @@ export class Desktop {
   /** Loads the conversation that the URL names, even if it is not in My work. */
   view(id: string | undefined): void {
     this.viewed = id;
+    this.live.get(id ?? "")?.bringForward();
     this.track();
   }
 
@@ -209,8 +218,9 @@ export class Desktop {
     } else if (frame.type === "watching") {
       // Anything that happened before the start of the watch had no event.
       for (const [id, live] of this.live) {
-        if (!live.hasStarted || (frame.conversations.includes(id) && !this.watched.includes(id))) live.reloadAll();
+        if (live.hasStarted && frame.conversations.includes(id) && !this.watched.includes(id)) live.reloadAll();
       }
+      this.startLoads();
       this.watched = frame.conversations;
     }
   }
@@ -279,11 +289,22 @@ export class Desktop {
   }
 
   private reloadAll(): void {
-    this.watched = [];
     this.agent.reload();
     this.agent.reloadUnlessPushed();
-    for (const live of this.live.values()) live.reloadAll();
     this.summaryEdits.save();
+    if (this.isFirstConnection) {
+      this.isFirstConnection = connectionState.get() === "connecting";
+      return;
+    }
+    this.watched = [];
+    for (const live of this.live.values()) live.reloadAll();
+  }
+
+  /** Makes the first load of each new conversation. Several share one request. */
+  private startLoads(): void {
+    const added = [...this.live].filter(([, live]) => !live.hasStarted);
+    const overviews = readOverviews(added.length > 1 ? added.map(([id]) => id) : []);
+    for (const [id, live] of added) live.reloadAll(overviews.get(id));
   }
 
   private poll(): void {
@@ -314,9 +335,12 @@ export class Desktop {
         // A browser opens a tab only after a click, but a CRM needs none.
         if (this.showRecord) this.popRecord(slot.conversation);
       }
-      for (const id of changedConversations(before ?? slots, slots)) this.live.get(id)?.reloadConversation();
+      for (const id of changedConversations(before ?? slots, slots)) {
+        this.live.get(id)?.bringForward();
+        this.live.get(id)?.reloadConversation();
+      }
     }
-    this.track();
+    this.track(!before);
   }
 
   private addToWork(id: string): void {
@@ -325,8 +349,11 @@ export class Desktop {
     this.savedOpen.write(id, Date.now());
   }
 
-  /** Loads and watches exactly the conversations that are needed now. */
-  private track(): void {
+  /**
+   * Loads and watches exactly the conversations that are needed now. Those that a page finds at its start stay in the
+   * background until they are opened or change, unless a CRM follows them.
+   */
+  private track(isAtStart = !this.slots): void {
     const offered = this.agent.data.get().offers.map(({ conversation }) => conversation);
     const assigned = this.open.filter((id) => this.slots?.some(({ conversation }) => conversation === id));
     // Watches are limited, so finished conversations come last.
@@ -336,9 +363,15 @@ export class Desktop {
       if (this.live.has(id)) continue;
       const live = new LiveConversation(id, () => this.publish());
       this.live.set(id, live);
-      if (connectionState.get() !== "live") live.reloadAll();
-      else setTimeout(() => live.hasStarted || this.live.get(id) !== live || live.reloadAll(), watchLimitMs);
+      live.isInBackground = isAtStart && id !== this.viewed;
+      if (connectionState.get() !== "live" && !this.isFirstConnection) live.reloadAll();
+      else
+        setTimeout(
+          () => live.hasStarted || this.startLoads(),
+          this.isFirstConnection ? firstWatchLimitMs : watchLimitMs,
+        );
     }
+    for (const id of this.showRecord ? needed : offered) this.live.get(id)?.bringForward();
     this.watched = this.watched.filter((id) => needed.has(id));
     events.watch([...needed]);
     this.publish();
@@ -350,26 +383,12 @@ export class Desktop {
     this.work.set(work);
     this.outbox.removeEchoed();
     for (const each of work) {
-      this.live.get(each.id)?.assist.follow(each);
+      const live = this.live.get(each.id);
+      if (!live?.isInBackground) live?.assist.follow(each);
       if (each.segment) this.openings.finish(each.id, each);
       this.unsent.saveNotesAfterTimeout(each);
     }
     const obsolete = findObsolete(work, this.slots, (each) => each.id === this.viewed || this.unsent.exists(each));
     if (obsolete) this.close(obsolete.id);
   }
-}
-
-function changedConversations(before: readonly Slot[], after: readonly Slot[]): Set<string> {
-  const missingFrom = (list: readonly Slot[]) => (slot: Slot) =>
-    !list.some(({ segment, state }) => segment === slot.segment && state === slot.state);
-  const changed = [...before.filter(missingFrom(after)), ...after.filter(missingFrom(before))];
-  return new Set(changed.map(({ conversation }) => conversation));
-}
-
-/** Returns a conversation that no longer exists, or the oldest finished one if too many have piled up. */
-function findObsolete(work: readonly Work[], slots: readonly Slot[] | undefined, isNeeded: (work: Work) => boolean) {
-  const idle = work.filter(({ id }) => slots && !slots.some(({ conversation }) => conversation === id));
-  const finished = idle.filter((each) => (each.state === "ended" || each.state === "left") && !isNeeded(each));
-  const gone = idle.find(({ data }) => hasStatus(data.conversationError, 404));
-  return gone ?? (finished.length > maxFinished ? finished[0] : undefined);
 }

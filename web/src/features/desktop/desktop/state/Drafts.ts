@@ -1,5 +1,6 @@
 import { api, errorMessage, randomId } from "../../../../shared/api";
 import type { ConversationChannel } from "../../../../shared/api/generated";
+import { extensionOf } from "../../../../shared/channels";
 import { SavedValues, Store } from "../../../../shared/state";
 import { planReply } from "../channel/replying";
 import { type Draft, emptyDraft } from "../model/composing";
@@ -14,6 +15,7 @@ export class Drafts {
   private readonly stores = new Map<string, Store<Draft>>();
   /** Drafts that another tab has changed since this tab last used them. */
   private readonly newer = new Map<string, Draft>();
+  private readonly editedElsewhere = new Set<string>();
 
   constructor(
     me: string,
@@ -26,11 +28,15 @@ export class Drafts {
   }
 
   /**
-   * Follows the user's other tabs, and returns the function that stops it. A tab takes over their changes only when it
-   * gets the focus or changes the draft itself, so that an idle tab does not also save them as a note or mail draft.
+   * Follows the user's other tabs, and returns the function that stops it. Their changes show at once, unless the
+   * channel also stores drafts on the server: an idle tab would save stale text there, so it waits for the focus.
    */
   start(): () => void {
-    const stopWatching = this.saved.watch((conversation, draft) => draft && this.newer.set(conversation, draft));
+    const stopWatching = this.saved.watch((conversation, draft) => {
+      this.newer.set(conversation, draft ?? emptyDraft);
+      this.editedElsewhere.add(conversation);
+      if (!extensionOf(this.channelOf(conversation)).clearDraft) this.adoptNewer(conversation);
+    });
     const adoptAll = () => {
       for (const conversation of this.newer.keys()) this.adoptNewer(conversation);
     };
@@ -47,8 +53,14 @@ export class Drafts {
     return store;
   }
 
+  /** Whether the last change was made in another tab. */
+  isEditedElsewhere(conversation: string): boolean {
+    return this.editedElsewhere.has(conversation);
+  }
+
   update(conversation: string, change: Partial<Draft>): void {
     this.adoptNewer(conversation);
+    this.editedElsewhere.delete(conversation);
     const store = this.of(conversation);
     store.set({ ...store.get(), ...change });
     this.saved.write(conversation, store.get());
@@ -64,6 +76,7 @@ export class Drafts {
     this.stores.get(conversation)?.set(emptyDraft);
     this.stores.delete(conversation);
     this.newer.delete(conversation);
+    this.editedElsewhere.delete(conversation);
     this.saved.delete(conversation);
   }
 

@@ -14,6 +14,7 @@ import {
   withOlder,
   withProgress,
 } from "../model/transcript";
+import type { Overview } from "./overviews";
 
 const pageSize = 50;
 const typingMs = 5000;
@@ -29,6 +30,9 @@ export class LiveConversation {
   private readonly path: { id: string };
   /** Whether the first load has begun. */
   hasStarted = false;
+  /** Whether only the parts for the work list are loaded, without script, summaries and suggestions. */
+  isInBackground = false;
+  private overview: Promise<Overview> | undefined;
   private readonly source: PushedDocument<Conversation>;
   private isReadingDeliveries = false;
   private namesLoadedFor = "";
@@ -51,18 +55,31 @@ export class LiveConversation {
     this.source = new PushedDocument(events.pushes, `conversation/${id}`, request, this.loadConversation);
   }
 
-  async reloadAll(): Promise<void> {
+  /** `overview` replaces the requests for its parts, in the first load. */
+  async reloadAll(overview?: Promise<Overview>): Promise<void> {
     this.hasStarted = true;
     this.guidanceLoadedFor = "";
+    this.overview = overview;
+    const others = [this.reloadConversation(), this.reloadChannel(), this.reloadSummaries(), this.reloadSpoken()];
+    const { messages, notes, marks } = (await overview) ?? {};
+    // A part that a hint has loaded meanwhile is newer.
+    if (messages && !this.data.transcript) this.update({ transcript: withNewest(undefined, messages) });
+    if (notes && !this.data.notes) this.update({ notes, seenNotes: notes.length });
+    if (marks) this.showMarks(marks);
     await Promise.all([
-      this.reloadConversation(),
-      this.reloadDeliveries(1),
-      this.reloadNotes(),
-      this.reloadMarks(),
-      this.reloadChannel(),
-      this.reloadSummaries(),
-      this.reloadSpoken(),
+      ...others,
+      messages ?? this.reloadDeliveries(1),
+      notes ?? this.reloadNotes(),
+      marks ?? this.reloadMarks(),
     ]);
+  }
+
+  /** Loads the parts that were left out in the background. */
+  bringForward(): void {
+    if (!this.isInBackground) return;
+    this.isInBackground = false;
+    if (this.data.conversation) this.reloadGuidance();
+    if (this.hasStarted) this.reloadSummaries();
   }
 
   reloadFailedParts(): void {
@@ -97,19 +114,22 @@ export class LiveConversation {
   private readonly loadConversation = reloader(
     async () => {
       const conversation = await this.source.read();
-      const [names, task] = await Promise.all([this.loadNames(conversation), this.loadItem(conversation)]);
+      const known = await this.overview;
+      this.overview = undefined;
+      const [names, task] = await Promise.all([this.loadNames(conversation, known), this.loadItem(conversation)]);
+      const customer = known?.customer?.id === conversation.customerId ? known?.customer : undefined;
       const hasNewCustomer =
         conversation.customerId !== this.data.conversation?.customerId ||
         conversation.customerUnverified !== this.data.conversation?.customerUnverified;
       const isNewlyErased = conversation.identification === "forgotten" && !this.isErased;
       if (isNewlyErased && this.data.conversation) this.dropContent();
-      this.update({ conversation, names, ...task, conversationError: undefined });
+      this.update({ conversation, names, ...task, ...(customer && { customer }), conversationError: undefined });
       if (!this.data.channel) this.reloadChannel();
       if (!this.data.spoken) this.reloadSpoken();
-      if (hasNewCustomer) this.reloadCustomer();
+      if (hasNewCustomer && !customer) this.reloadCustomer();
       const { queue, owner, customerId, identification, attributes } = conversation;
       const inputs = JSON.stringify([queue, owner, customerId, identification, attributes]);
-      if (inputs !== this.guidanceLoadedFor) this.reloadGuidance();
+      if (inputs !== this.guidanceLoadedFor && !this.isInBackground) this.reloadGuidance();
       this.guidanceLoadedFor = inputs;
     },
     (conversationError) => this.update({ conversationError }),
@@ -146,6 +166,7 @@ export class LiveConversation {
 
   readonly reloadSummaries = reloader(
     async () => {
+      if (this.isInBackground) return;
       this.update({ summaries: await api.get("/conversations/{id}/summaries", { path: this.path }) });
       this.haveSummariesFailed = false;
     },
@@ -308,10 +329,11 @@ export class LiveConversation {
   }
 
   /** Names change only when the conversation meets another queue, agent or customer. Ids stand in after a failure. */
-  private async loadNames({ queue, segments, participants, customerId }: Conversation) {
+  private async loadNames({ queue, segments, participants, customerId }: Conversation, known?: Overview) {
     const mentioned = JSON.stringify([queue, segments.map(({ id }) => id), participants, customerId]);
     if (mentioned === this.namesLoadedFor) return this.data.names;
-    const names = await api.get("/conversations/{id}/names", { path: this.path }).catch(() => undefined);
+    const names =
+      known?.names ?? (await api.get("/conversations/{id}/names", { path: this.path }).catch(() => undefined));
     if (names) this.namesLoadedFor = mentioned;
     return names ?? this.data.names;
   }

@@ -65,13 +65,13 @@ export class UnsentInput {
 
   /**
    * Saves the notes once the wrap-up time has run out. Storing them in the wrap-up would make the default code count as
-   * chosen.
+   * chosen. Of several tabs, the one in which they were typed saves them.
    */
   saveNotesAfterTimeout(work: Work): void {
     const segment = work.wrapUp?.segment;
     if (!segment?.wrapUpByDefault || this.timedOut.get(work.id) === segment.id) return;
     this.timedOut.set(work.id, segment.id);
-    this.saveNotes(work);
+    if (!this.drafts.isEditedElsewhere(work.id)) this.saveNotes(work);
   }
 
   /** Discards the reply's draft, also on the server, and the replies that were refused. */

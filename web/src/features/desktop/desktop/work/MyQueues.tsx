@@ -1,21 +1,25 @@
 import chevronIcon from "icons/chevron-down.svg";
+import { useState } from "react";
 import { Badge, Icon } from "../../../../shared/ui";
 import { useAgent } from "../state/context";
 import { t } from "../texts";
 
-/** The queues that the agent takes work from, with the number of conversations that wait in each. */
+/** The agent's queues in which customers wait. The heading unfolds the others. */
 export function MyQueues() {
   const { queues } = useAgent();
+  const [showsAll, setShowsAll] = useState(false);
   if (!queues) return null;
+  const shown = queues.filter(({ waiting }) => showsAll || waiting);
   return (
-    <details className="my-queues" open>
-      <summary>
-        {t("myQueues")}
+    <div className="my-queues">
+      <button type="button" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
         <Icon icon={chevronIcon} size={10} />
-      </summary>
+        <strong>{t("myQueues")}</strong>
+        {queues.length > 0 && shown.length === 0 && t("noneWaiting")}
+      </button>
       {queues.length === 0 && <p className="muted">{t("noQueues")}</p>}
       <ul aria-label={t("myQueues")}>
-        {queues.map(({ id, name, waiting }) => (
+        {shown.map(({ id, name, waiting }) => (
           <li key={id}>
             <span className="truncate">{name}</span>
             {waiting ? (
@@ -26,6 +30,6 @@ export function MyQueues() {
           </li>
         ))}
       </ul>
-    </details>
+    </div>
   );
 }

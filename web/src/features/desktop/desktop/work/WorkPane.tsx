@@ -16,6 +16,7 @@ import { t as channelText } from "../channel/texts";
 import { titleOf } from "../model/identity";
 import { takesOffers } from "../model/presence";
 import type { Work } from "../model/work";
+import { byUrgency } from "../model/workOrder";
 import { conversationPath } from "../paths";
 import { usePresence } from "../presence/usePresence";
 import { shortcuts } from "../shortcuts";
@@ -25,6 +26,8 @@ import { MyBins } from "../task/MyBins";
 import { t } from "../texts";
 import { FailedOpenings } from "./FailedOpenings";
 import { MyQueues } from "./MyQueues";
+import { UnreadCount } from "./UnreadBadge";
+import { useSteadyOrder } from "./useSteadyOrder";
 import { WorkGroup } from "./WorkGroup";
 import { WorkRow } from "./WorkRow";
 import "./WorkPane.css";
@@ -35,12 +38,27 @@ export function WorkPane({ selected }: { selected: string | undefined }) {
   const { agent, queues } = useAgent();
   const { setOnQueue } = usePresence();
   const takesCalls = agent && takesOffers(agent) && queues?.some(({ mediaTypes }) => mediaTypes.includes("voice"));
-  const panel = work.filter(({ state, data }) => state === "parked" && data.conversation?.mediaType === "social");
-  const current = work.filter((each) => !panel.includes(each));
-  useWorkCommands([...current, ...panel], selected);
+  const { ordered, handlers } = useSteadyOrder(byUrgency(work));
+  const current = ordered.filter(({ state }) => state !== "parked");
+  const setAside = ordered.filter(({ state }) => state === "parked");
+  const panel = setAside.filter(({ data }) => data.conversation?.mediaType === "social");
+  const parked = setAside.filter((each) => !panel.includes(each));
+  useWorkCommands([...current, ...parked, ...panel], selected);
   const row = (each: Work) => <WorkRow key={each.id} work={each} isSelected={each.id === selected} />;
+  const group = (label: string, members: readonly Work[]) => {
+    const unread = members.reduce((sum, each) => sum + each.unread, 0);
+    return (
+      members.length > 0 && (
+        <WorkGroup label={label} badge={unread > 0 ? <UnreadCount count={unread} /> : members.length} startsOpen>
+          <ul aria-label={label}>{members.map(row)}</ul>
+        </WorkGroup>
+      )
+    );
+  };
   const served = (mediaType: string) =>
-    current.filter(({ segment, data }) => segment && data.conversation?.mediaType === mediaType).map(({ id }) => id);
+    work
+      .filter(({ state, segment, data }) => segment && state !== "parked" && data.conversation?.mediaType === mediaType)
+      .map(({ id }) => id);
   return (
     <div className="work-pane">
       <div className="work-pane-header">
@@ -49,14 +67,11 @@ export function WorkPane({ selected }: { selected: string | undefined }) {
         <Switch label={t("onQueue")} checked={!!agent && takesOffers(agent)} disabled={!agent} onChange={setOnQueue} />
       </div>
       {takesCalls && <PhoneWarning flush>{callText("noPhoneOnQueue")}</PhoneWarning>}
-      <nav className="work-list" aria-label={t("myWork")}>
+      <nav className="work-list" aria-label={t("myWork")} {...handlers}>
         {work.length === 0 ? <NoWork /> : <ul>{current.map(row)}</ul>}
         <FailedOpenings selected={selected} />
-        {panel.length > 0 && (
-          <WorkGroup label={channelText("panelQueue")} badge={panel.length} startsOpen>
-            <ul aria-label={channelText("panelQueue")}>{panel.map(row)}</ul>
-          </WorkGroup>
-        )}
+        {group(t("state.parked"), parked)}
+        {group(channelText("panelQueue"), panel)}
         {workGroups.map((Group) => (
           <Group key={workGroups.indexOf(Group)} selected={selected} />
         ))}

@@ -10,11 +10,13 @@ import { personName, queueNameOf, titleOf, topicOf } from "../model/identity";
 import { lastWritten } from "../model/preview";
 import { unsavedNotes } from "../model/unsent";
 import type { Work } from "../model/work";
+import { patienceOf, waitingSince } from "../model/workOrder";
 import { conversationPath } from "../paths";
 import { useDesktop, useDraft } from "../state/context";
 import { t } from "../texts";
 import { StateBadge } from "./StateBadge";
 import { UnreadCount } from "./UnreadBadge";
+import { WaitTimer } from "./WaitTimer";
 
 export function WorkRow({ work, isSelected }: { work: Work; isSelected: boolean }) {
   const { id, data, state, unread, wrapUp } = work;
@@ -27,6 +29,7 @@ export function WorkRow({ work, isSelected }: { work: Work; isSelected: boolean 
   const written =
     (work.segment && draft[draft.kind ?? "reply"].trim()) || draft.reply.trim() || unsavedNotes(work, draft);
   const unsent = !isSelected && unread === 0 && written;
+  const since = waitingSince(work);
   const time = last?.time ?? work.segment?.connectedAt;
   return (
     <li>
@@ -39,7 +42,11 @@ export function WorkRow({ work, isSelected }: { work: Work; isSelected: boolean 
         <Avatar name={personName(data)} icon={data.item && mediumOf("workitem").icon} />
         <span className="work-row-line">
           <strong className="truncate">{titleOf(data)}</strong>
-          {time && <time dateTime={time}>{formatTime(time)}</time>}
+          {since ? (
+            <WaitTimer since={since} patience={patienceOf(work)} />
+          ) : (
+            time && <time dateTime={time}>{formatTime(time)}</time>
+          )}
         </span>
         <span className="work-row-line">
           <span className="work-row-text truncate">
