@@ -103,7 +103,7 @@ import Testing
     @Test func `nothing is evicted at format 23`() {
         let old = Self.cluster(snapshotStorage, format: .v23)
         old.call(.add(100), ended)
-        old.settleAfterFloods()
+        old.settleAfterLosses()
         #expect(!isEvicted(ended, in: old))
     }
 
@@ -166,7 +166,7 @@ import Testing
     @Test func `an evicted entity learns of the forced recovery of a shard that it depends on`() throws {
         try evict()
         cluster.recover(NodeID("n2"), incarnation: 9)
-        cluster.settleAfterFloods()
+        cluster.settleAfterLosses()
         #expect(cluster.call(.view, ended).reply == .view([100], [1], decisions: 1))
     }
 
@@ -176,7 +176,7 @@ import Testing
         try evict()
         let before = cluster.log(n1).records(of: shard).count
         cluster.recover(NodeID("n2"), incarnation: 9)
-        cluster.settleAfterFloods()
+        cluster.settleAfterLosses()
         #expect(try #require(cluster.log(n1).records(of: shard).dropFirst(before).first).count < entities.count)
         for entity in entities { #expect(cluster.call(.view, entity).reply == .view([100], [1], decisions: 1)) }
     }
@@ -202,10 +202,10 @@ import Testing
         let storage = DiskSnapshotStorage()
         let old = Self.cluster(storage, format: .v24)
         for number in [EndingCounter.bulky, 100] { old.call(.add(number), ended) }
-        old.settleAfterFloods()
+        old.settleAfterLosses()
         #expect(!isEvicted(ended, in: old))
         old.node(n1).adopt(floor: FormatVersion.v25.floor)
-        old.settleAfterFloods()
+        old.settleAfterLosses()
         #expect(isEvicted(ended, in: old))
         try storage.flush()
         old.settle()
