@@ -168,7 +168,8 @@ enum ImportTable {
                 + " Alerts ConsentReplies Cryptography Desktop FlowEngine FlowRuns Hummingbird MessageStore Reporting"),
         "Mail": Row(
             14,
-            adapter + " Alerts CCurl Desktop FlowRuns Logging MailAddresses MailFormat NIOCore NIOPosix ServerRuntime"),
+            adapter + " Alerts CCurl Desktop FlowRuns HTMLText Logging MailAddresses MailFormat NIOCore NIOPosix"
+                + " ServerRuntime"),
         "SMS": Row(14, adapter + " NIOCore NIOPosix PhoneNumbers"),
         "Messengers": Row(14, adapter + " Webhooks"),
         "ConsentReplies": Row(0, "Foundation"),

@@ -24,7 +24,9 @@ from support.work import Work
 from support.workforce_examples import WorkforceExamples
 
 # These need a mail. The tests in the folder `mail` call them with the right roles, and from other divisions.
-MAIL_ROUTES = re.compile(r"/(mail-reviews|filtered-mail)/\{id\}|/conversations/.*/(mail-defaults|\{fileId\}/mail)")
+MAIL_ROUTES = re.compile(
+    r"/(mail-reviews|filtered-mail)/\{id\}|/conversations/.*/(mail-defaults|mail-recipients|sent-mail|\{fileId\}/mail)"
+)
 # These need a call. The tests in the folders `voice` and `colleagues` call them, also as other users.
 CALL_ROUTES = re.compile(r"/phone/(calls|connections|recordings/)|/conversations/\{id\}/recordings/")
 # These need a reply to a campaign. `outbound/test_notification_replies.py` calls them, also as other users.

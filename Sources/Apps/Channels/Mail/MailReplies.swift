@@ -6,7 +6,8 @@ import Database
 package enum MailReplies: Feature {
     package static let name = "mailReplies"
     package static let storedData: [DataKind] = [
-        .withConversation("mail_outgoing", "mail_reviews", "mail_drafts"), .configured("mail_signatures", "mail_keys"),
+        .withConversation("mail_outgoing", "mail_reviews", "mail_drafts", "mail_recipients"),
+        .configured("mail_signatures", "mail_keys"),
     ]
     package static let permissions: [Permission] = [.reviewMail]
     package static let migrations = [
@@ -43,6 +44,14 @@ package enum MailReplies: Feature {
         """
         CREATE TABLE mail_keys (
             id text PRIMARY KEY, domain text NOT NULL UNIQUE, selector text NOT NULL, key text NOT NULL, record text NOT NULL);
+        """,
+        """
+        ALTER TABLE mail_signatures ADD COLUMN html text;
+        ALTER TABLE mail_outgoing ADD COLUMN signature_html text;
+        CREATE TABLE mail_recipients (
+            conversation text, address text, division text NOT NULL, time timestamptz NOT NULL,
+            PRIMARY KEY (conversation, address));
+        CREATE INDEX ON mail_recipients (division, time);
         """,
     ]
 

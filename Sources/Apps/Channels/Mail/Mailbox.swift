@@ -2,6 +2,7 @@ import AppCore
 import Channels
 import Database
 import Foundation
+import HTMLText
 import JSONDocuments
 import MailFormat
 import TandemSDK
@@ -122,6 +123,15 @@ struct Mailbox: ChannelAccount {
             ? try MailListeners.describe(context.services.settings.mail) : try await IMAPPoller(self, context).test()
         guard smtp != nil else { return "\(receiving) The mailbox has no outgoing server, so it cannot send." }
         return "\(receiving) \(try await MailSender(self, context).test())"
+    }
+
+    func prepare(_ text: inout String, _ options: inout ReplyOptions, _ context: ChannelContext) async throws {
+        guard let written = options.mail?.html else { return }
+        guard let html = try await SafeHTML.read(written, keepsLayout: false) else {
+            throw Problem.invalid("/options/mail/html", SafeHTML.tooComplex)
+        }
+        text = html.text
+        options.mail?.html = html.markup
     }
 
     func parts(of message: OutgoingMessage, _ context: ChannelContext) async throws -> [OutgoingPart] {

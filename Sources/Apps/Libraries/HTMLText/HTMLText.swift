@@ -3,14 +3,14 @@ import Foundation
 
 /// Turns HTML into plain text, with `>` before the lines of a block quote.
 package struct HTMLText {
-    private typealias Node = UnsafeMutablePointer<GumboNode>
+    enum Style {
+        case plain, markdown
+        /// The text part beside an HTML part, which names the pictures and has every link.
+        case alternative
+    }
 
-    private static let memoryLimit = 40 << 20
-    private static let secondsLimit = 0.5
     private static let quoteDepthLimit = 5
-    private static let linkLimit = 300
-    /// Gumbo fails assertions when these are misnested, which would end the process. They become unknown elements.
-    private static let unsafeTags = ["svg", "math", "template", "select", "isindex", "frameset"]
+    private static let listDepthLimit = 5
     private static let hidden: Set = ["head", "script", "style", "title"]
     private static let paragraphs: Set = ["p", "h1", "h2", "h3", "h4", "h5", "h6", "blockquote", "pre", "hr"]
     private static let blocks: Set = [
@@ -18,27 +18,31 @@ package struct HTMLText {
         "center",
     ]
 
-    private let isMarkdown: Bool
+    private let style: Style
     private var output: [UInt8] = []
     private var pendingBreaks = 0
     private var hasPendingSpace = false
     private var quoteDepth = 0
     private var preformattedDepth = 0
     private var linkStart = 0
+    /// For each open list, the number of its next item, or nil if it has bullets.
+    private var lists: [Int?] = []
+    private var pendingMarker: String?
 
-    private init(isMarkdown: Bool) { self.isMarkdown = isMarkdown }
+    private init(_ style: Style) { self.style = style }
+
+    private var linkLimit: Int { style == .alternative ? .max : 300 }
 
     /// Returns nil if even the text without its markup is over Gumbo's budget.
     /// - Parameter isMarkdown: marks headings, and leaves out a web page's navigation and footer.
     package static func text(of html: String, isMarkdown: Bool = false) -> String? {
-        var bytes = Array(html.utf8)
-        var start = 0
-        while let open = bytes.offset(of: "<", from: start) {
-            start = bytes.has("/", at: open + 1) ? open + 2 : open + 1
-            if unsafeTags.contains(where: { bytes.has($0, at: start) }) { bytes[start] = UInt8(ascii: "x") }
-        }
-        return render(bytes, isMarkdown, seconds: secondsLimit)
-            ?? render(withoutTags(bytes), isMarkdown, seconds: 4 * secondsLimit)
+        text(of: html, style: isMarkdown ? .markdown : .plain)
+    }
+
+    static func text(of html: String, style: Style) -> String? {
+        let bytes = Array(html.utf8)
+        return render(bytes, style, seconds: HTMLTree.secondsLimit)
+            ?? render(withoutTags(bytes), style, seconds: 4 * HTMLTree.secondsLimit)
     }
 
     /// Returns the charset of a `meta` element.
@@ -62,34 +66,23 @@ package struct HTMLText {
         return text + html[start...]
     }
 
-    private static func render(_ html: [UInt8], _ isMarkdown: Bool, seconds: Double) -> String? {
-        let arena = UnsafeMutableRawPointer.allocate(byteCount: memoryLimit, alignment: 8)
-        defer { arena.deallocate() }
-        guard let root = gumbo_parse_within(html, html.count, arena, memoryLimit, seconds) else { return nil }
-        var writer = HTMLText(isMarkdown: isMarkdown)
-        var stack: [(node: Node, isEnd: Bool)] = [(root, false)]
-        while let (node, isEnd) = stack.popLast() {
-            let type = node.pointee.type
-            if type == GUMBO_NODE_TEXT || type == GUMBO_NODE_WHITESPACE { writer.write(node.pointee.v.text.text) }
-            guard type == GUMBO_NODE_ELEMENT else { continue }
-            let element = node.pointee.v.element
-            let tag = String(cString: gumbo_normalized_tagname(element.tag))
-            guard !hidden.contains(tag), !isMarkdown || (tag != "nav" && tag != "footer") else { continue }
-            writer.pass(element, tag, isEnd: isEnd)
-            guard !isEnd else { continue }
-            stack.append((node, true))
-            let children = UnsafeBufferPointer(start: element.children.data, count: Int(element.children.length))
-            for case let child? in children.reversed() {
-                stack.append((child.assumingMemoryBound(to: GumboNode.self), false))
+    private static func render(_ html: [UInt8], _ style: Style, seconds: Double) -> String? {
+        var writer = HTMLText(style)
+        let skipped = style == .markdown ? hidden.union(["nav", "footer"]) : hidden
+        let isParsed = HTMLTree.walk(html, seconds: seconds, skipping: skipped.contains) { step in
+            switch step {
+            case .open(let element, let tag): writer.pass(element, tag, isEnd: false)
+            case .close(let element, let tag): writer.pass(element, tag, isEnd: true)
+            case .text(let text): writer.write(text)
             }
         }
-        return String(decoding: writer.output, as: UTF8.self)
+        return isParsed ? String(decoding: writer.output, as: UTF8.self) : nil
     }
 
     private mutating func pass(_ element: GumboElement, _ tag: String, isEnd: Bool) {
         if Self.paragraphs.contains(tag) { pendingBreaks = 2 }
         if Self.blocks.contains(tag) { pendingBreaks = max(pendingBreaks, 1) }
-        if isMarkdown, !isEnd, tag.hasPrefix("h"), let level = Int(tag.dropFirst()) {
+        if style == .markdown, !isEnd, tag.hasPrefix("h"), let level = Int(tag.dropFirst()) {
             write(String(repeating: "#", count: level) + " ")
         }
         switch (tag, isEnd) {
@@ -97,19 +90,31 @@ package struct HTMLText {
         case ("pre", _): preformattedDepth += isEnd ? -1 : 1
         case ("td", _), ("th", _): hasPendingSpace = true
         case ("br", false): pendingBreaks += 1
-        case ("li", false): write("- ")
+        case ("ul", false): lists.append(nil)
+        case ("ol", false): lists.append(element.attribute("start").flatMap { Int32($0) }.map(Int.init) ?? 1)
+        case ("ul", true), ("ol", true): lists.removeLast()
+        case ("li", false): startItem()
+        case ("li", true): pendingMarker = nil
+        case ("img", false) where style == .alternative:
+            write("[\(element.attribute("alt").flatMap { $0.isEmpty ? nil : $0 } ?? "Picture")]")
         case ("a", false): linkStart = output.count
         case ("a", true): writeTarget(of: element)
         default: break
         }
     }
 
+    private mutating func startItem() {
+        let indent = String(repeating: "   ", count: min(max(lists.count - 1, 0), Self.listDepthLimit))
+        pendingMarker = indent + "- "
+        guard case let number?? = lists.last else { return }
+        pendingMarker = "\(indent)\(number). "
+        lists[lists.count - 1] = number + 1
+    }
+
     private mutating func writeTarget(of link: GumboElement) {
-        var attributes = link.attributes
-        guard (1...Self.linkLimit).contains(output.count - linkStart),
-            let value = gumbo_get_attribute(&attributes, "href")?.pointee.value, strlen(value) <= Self.linkLimit
+        guard (1...linkLimit).contains(output.count - linkStart), let target = link.attribute("href"),
+            target.utf8.count <= linkLimit
         else { return }
-        let target = String(cString: value)
         let label = String(decoding: output[linkStart...], as: UTF8.self).trimmingCharacters(
             in: .whitespacesAndNewlines)
         let isShown = label.contains(".") && (target.hasSuffix(label) || target.hasSuffix(label + "/"))
@@ -133,6 +138,8 @@ package struct HTMLText {
                 } else if hasPendingSpace {
                     output.append(32)
                 }
+                if let pendingMarker { output += pendingMarker.utf8 }
+                pendingMarker = nil
                 pendingBreaks = 0
                 hasPendingSpace = false
                 output.append(byte)

@@ -38,6 +38,8 @@ package protocol ChannelAccount: ConfigurationKind {
     func contact(of address: String, _ context: ChannelContext) -> NewConversation.Contact
     /// Checks the address and credentials without writing to a customer. Returns a sentence for the administrator.
     func testConnection(_ context: ChannelContext) async throws -> String
+    /// Brings an agent's reply into the form in which it is stored.
+    func prepare(_ text: inout String, _ options: inout ReplyOptions, _ context: ChannelContext) async throws
     /// Returns the provider's requests for a message, the same ones each time. It sends nothing to the customer.
     func parts(of message: OutgoingMessage, _ context: ChannelContext) async throws -> [OutgoingPart]
     /// Checks the signature first, and passes the content to `context` before it responds.
@@ -81,6 +83,7 @@ extension ChannelAccount {
         throw ChannelFailure.rejected("This account cannot fetch files.")
     }
 
+    package func prepare(_ text: inout String, _ options: inout ReplyOptions, _ context: ChannelContext) async throws {}
     package func templates(_ context: ChannelContext) async throws -> [MessageTemplate] { [] }
     package func willSave(as id: String, _ services: Services, in transaction: Transaction) async throws {}
 

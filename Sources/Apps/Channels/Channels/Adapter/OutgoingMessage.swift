@@ -72,12 +72,17 @@ package struct ReplyOptions: APIModel {
         package static let rules = [
             "action": FieldRule(standard: "reply"), "to": addresses, "cc": addresses, "bcc": addresses,
             "subject": FieldRule(.text(0...500)),
+            "html": FieldRule(
+                .text(0...100_000),
+                note: "Is sanitized, and replaces the text. A picture's address is cid: and the id of one of the files."
+            ),
         ]
         package let action: Action
         package let to: [String]?
         package let cc: [String]?
         package let bcc: [String]?
         package let subject: String?
+        package var html: String?
     }
 
     package static let rules = [

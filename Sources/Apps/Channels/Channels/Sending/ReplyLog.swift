@@ -64,11 +64,11 @@ struct ReplyLog {
         ).first?.json("options") ?? ReplyOptions()
     }
 
-    /// Returns the newest replies, oldest first.
+    /// Returns the newest replies, oldest first, without their HTML.
     func sent() async throws -> [SentReply] {
         let rows = try await services.database.query(
             """
-            SELECT number, coalesce(options, jsonb_build_object(
+            SELECT number, coalesce(options #- '{mail,html}', jsonb_build_object(
                 'visibility', CASE WHEN is_public THEN 'public' WHEN NOT is_public THEN 'private' END)) AS options
             FROM (SELECT * FROM channel_replies WHERE conversation = \(conversation) AND number IS NOT NULL) replies
             FULL JOIN (SELECT * FROM channel_outgoing WHERE conversation = \(conversation)) outgoing USING (number)

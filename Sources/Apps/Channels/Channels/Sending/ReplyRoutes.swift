@@ -86,9 +86,12 @@ struct ReplyRoutes: Sendable {
         guard reply.options.mail == nil || context.account.mediaType == "email" else {
             throw Problem.invalid("/options/mail", "is only for email")
         }
+        var text = try await self.text(of: reply, context)
+        var options = reply.options
+        try await context.account.prepare(&text, &options, context)
         var message = OutgoingMessage(
-            id: UUID().uuidString, to: thread.address, threadKey: thread.key, text: try await text(of: reply, context),
-            time: call.services.now, agent: reader.user.id, options: reply.options)
+            id: UUID().uuidString, to: thread.address, threadKey: thread.key, text: text, time: call.services.now,
+            agent: reader.user.id, options: options)
         do {
             message = try await gate.admit(message, files: reply.files)
             _ = try await context.account.parts(of: message, context)
@@ -98,7 +101,6 @@ struct ReplyRoutes: Sendable {
             case .uncertain, .unavailable, .deferred, .unauthorized, .held: break
             }
         }
-        var options = reply.options
         options.visibility = message.visibility
         let posted = NewMessage(message.text, from: "agent", attachments: message.files.map(Attachment.init))
         let number = try await log.post(posted, options, clientId: reply.clientId, by: reader.user)

@@ -10,9 +10,7 @@ struct ArrivedMail: Sendable {
     static let fileType = "message/rfc822"
     /// The channel's limits on one message, less room for the note and the original.
     private static let textLimit = 300_000
-    private static let fileLimit = 99
-    /// A smaller inline image is taken for a logo, and is shown only within the HTML.
-    private static let logoSize = 20 << 10
+    fileprivate static let fileLimit = 99
     private static let plausibleAge: TimeInterval = 365 * 86_400
 
     let original: [UInt8]
@@ -46,12 +44,7 @@ struct ArrivedMail: Sendable {
             || parsed.newText.unicodeScalars.count > Self.textLimit
     }
 
-    var files: ArraySlice<MailAttachment> {
-        parsed.attachments.filter { part in
-            let isLogo = part.isInline && part.contentType.hasPrefix("image/") && part.encodedSize < Self.logoSize
-            return !isLogo || parsed.newText.isEmpty
-        }.prefix(Self.fileLimit)
-    }
+    var files: ArraySlice<MailAttachment> { parsed.listedFiles }
 
     /// Returns the message without its files and thread.
     func message(to mailbox: Mailbox) -> IncomingMessage {
@@ -84,6 +77,16 @@ struct ArrivedMail: Sendable {
 extension ParsedMail {
     private static let scannedBytes = 96 << 10
     private static let addressLimit = 320
+    /// A smaller inline image is taken for a logo, and is shown only within the HTML.
+    private static let logoSize = 20 << 10
+
+    /// The parts that become the attachments of the mail's message.
+    var listedFiles: ArraySlice<MailAttachment> {
+        attachments.filter { part in
+            let isLogo = part.isInline && part.contentType.hasPrefix("image/") && part.encodedSize < Self.logoSize
+            return !isLogo || newText.isEmpty
+        }.prefix(ArrivedMail.fileLimit)
+    }
 
     /// Reads only the senders of a mail that may crash the parser, which gets nothing but their plain addresses.
     init(sendersOf bytes: [UInt8]) {

@@ -3,6 +3,7 @@ import Channels
 import Desktop
 import JSONDocuments
 import MessageStore
+import TandemSDK
 
 /// The defaults of the mail composer, and each agent's draft in a conversation.
 struct ComposerRoutes: Sendable {
@@ -17,6 +18,11 @@ struct ComposerRoutes: Sendable {
         let inReplyTo: Int?
         let headings: [MailHeading]
         let signature: String?
+        let signatureHtml: String?
+    }
+
+    private struct MailRecipient: APIModel {
+        let address: String
     }
 
     let directory: ChannelDirectory
@@ -30,6 +36,9 @@ struct ComposerRoutes: Sendable {
             Route(
                 .get, "/conversations/{id}/mail-defaults", "Read the default recipients, subject and signature",
                 access: access, query: [target], handler: defaults),
+            Route(
+                .get, "/conversations/{id}/mail-recipients", "Complete an address to which the division has written",
+                access: access, query: [.required("q", .text(2...320), "A part of the address.")], handler: complete),
             Route(.get, path, "Read your mail draft, which may be empty", access: access, handler: read),
             Route(.put, path, "Save your mail draft, or clear it with an empty one", access: access, handler: save),
         ]
@@ -53,7 +62,17 @@ struct ComposerRoutes: Sendable {
                     of: action, answering: target, customer: conversation.thread.address, in: conversation.id))
         }
         let signature = try await MailSignature.filled(for: user.id, named: user.name, mailbox, services)
-        return MailDefaults(inReplyTo: target?.number, headings: headings, signature: signature)
+        return MailDefaults(
+            inReplyTo: target?.number, headings: headings, signature: signature?.text, signatureHtml: signature?.html)
+    }
+
+    @Sendable private func complete(
+        _ call: Call, _ reader: ConversationReader
+    ) async throws -> ItemList<MailRecipient> {
+        let services = call.services
+        let division = try await services.cluster.client(for: reader.user).conversation(reader.conversation).division
+        let found = try await RecipientStore(database: services.database).matching(call.query["q"] ?? "", in: division)
+        return ItemList(found.map { MailRecipient(address: $0) })
     }
 
     @Sendable private func read(_ call: Call, _ reader: ConversationReader) async throws -> MailDraft {

@@ -29,16 +29,16 @@ struct ComposerStore {
         }
     }
 
-    func signature(of agent: String) async throws -> String? {
-        try await database.query("SELECT text FROM mail_signatures WHERE agent = \(agent)")
-            .first?.get("text", as: String.self).nonBlank
+    func signature(of agent: String) async throws -> MailSignature? {
+        try await database.query("SELECT text, html FROM mail_signatures WHERE agent = \(agent)")
+            .first?.decode(MailSignature.self)
     }
 
-    func setSignature(_ text: String, of agent: String) async throws {
+    func setSignature(_ signature: MailSignature, of agent: String) async throws {
         try await database.query(
             """
-            INSERT INTO mail_signatures VALUES (\(agent), \(text))
-            ON CONFLICT (agent) DO UPDATE SET text = excluded.text
+            INSERT INTO mail_signatures VALUES (\(agent), \(signature.text), \(signature.html))
+            ON CONFLICT (agent) DO UPDATE SET text = excluded.text, html = excluded.html
             """)
     }
 }

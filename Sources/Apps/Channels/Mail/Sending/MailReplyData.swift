@@ -1,7 +1,7 @@
 import AppCore
 import Database
 
-/// Erases and exports drafts, and the headings and reviews of sent mail. They expire with their conversation.
+/// Erases and exports drafts, and the headings, recipients and reviews of sent mail. They expire with their conversation.
 struct MailReplyData: PersonalData {
     let services: Services
 
@@ -18,6 +18,7 @@ struct MailReplyData: PersonalData {
         let divisions = try await ReviewStore(services, in: transaction).pendingDivisions(of: conversations)
         try await transaction.query("DELETE FROM mail_outgoing WHERE \(sql: isTheirs)")
         try await transaction.query("DELETE FROM mail_drafts WHERE \(sql: isTheirs)")
+        try await transaction.query("DELETE FROM mail_recipients WHERE \(sql: isTheirs)")
         for division in divisions {
             try await ReviewQueue(services: services).updateAlert(of: division, in: transaction)
         }
@@ -29,6 +30,10 @@ struct MailReplyData: PersonalData {
             SELECT mail || jsonb_build_object('conversation', conversation, 'review', state, 'comment', comment) AS item
             FROM mail_outgoing LEFT JOIN mail_reviews USING (id)
             WHERE conversation = ANY(\(conversations)) ORDER BY conversation, number LIMIT \(limit)
+            """,
+            "mailRecipients": """
+            SELECT to_jsonb(mail_recipients) AS item FROM mail_recipients
+            WHERE conversation = ANY(\(conversations)) ORDER BY conversation, address LIMIT \(limit)
             """,
             "mailDrafts": """
             SELECT to_jsonb(mail_drafts) AS item FROM mail_drafts

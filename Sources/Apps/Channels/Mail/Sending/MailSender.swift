@@ -2,6 +2,7 @@ import AppCore
 import Channels
 import Database
 import Foundation
+import HTMLText
 import MailFormat
 import MessageStore
 import TandemSDK
@@ -13,7 +14,7 @@ struct MailSender: Sendable {
     /// Bounds the files and originals of the mails that are being sent. Encoding them takes about five times as much.
     private static let transfers = TransferBudget(total: 128 << 20, perClient: 128 << 20)
     /// The sent mails from which one that answers nothing takes its subject and references.
-    private static let historyLimit = 20
+    static let historyLimit = 20
     static let noServer = ChannelFailure.rejected("This mailbox cannot send, because it has no SMTP server.")
 
     let mailbox: Mailbox
@@ -24,7 +25,7 @@ struct MailSender: Sendable {
         self.context = context
     }
 
-    private var services: Services { context.services }
+    var services: Services { context.services }
     var sender: String { HeaderText.address(mailbox.sending.fromAddress ?? mailbox.address) ?? mailbox.address }
 
     func test() async throws -> String {
@@ -37,6 +38,7 @@ struct MailSender: Sendable {
         guard mailbox.smtp != nil, let conversation = message.conversation else { throw Self.noServer }
         let target = try await target(of: message, in: conversation)
         guard let number = message.number else {
+            try await requirePictures(of: message)
             try await requireConsent(of: heading(of: message, answering: target, in: conversation))
             return []
         }
@@ -118,13 +120,18 @@ struct MailSender: Sendable {
             inReplyTo: target.flatMap { $0.conversation == conversation ? $0.number : nil })
         let reviews = ReviewQueue(services: services)
         var request: ReviewQueue.Request?
+        var signature: MailSignature?
         if let agent = message.agent {
             let name = try await name(of: agent)
-            mail.signature = try await MailSignature.filled(for: agent, named: name, mailbox, services)
+            signature = try await MailSignature.filled(for: agent, named: name, mailbox, services)
             request = try await reviews.request(for: message, by: name, under: mailbox.sending.review)
         }
+        mail.signature = signature?.text
+        let signatureHTML = signature?.html
+        let isPlain = message.options.mail?.html.map { $0 == SafeHTML(text: message.text).markup } ?? true
+        mail.isFormatted = !isPlain || signatureHTML != nil
         try await services.database.transaction { [mail, request] transaction in
-            try await mail.store(as: message.id, in: conversation, transaction)
+            try await mail.store(as: message.id, in: conversation, signatureHTML: signatureHTML, transaction)
             if let request { try await reviews.add(request, in: transaction) }
         }
         services.hub.publish(ConversationSignal.channel.on(conversation))
@@ -161,15 +168,8 @@ struct MailSender: Sendable {
         defer { withExtendedLifetime(reservation) {} }
 
         var composed = try await compose(message, mail, answering: target, in: conversation)
-        if let original {
-            let content = try await context.content(of: original)
-            let parsed = try await ParsedMail.read(content)
-            let zone = try await services.timeZone()
-            if isForward { composed.forward(parsed, zone: zone) } else { composed.quote(parsed, zone: zone) }
-            if isForward, parsed.isIncomplete || (parsed.text.isEmpty && parsed.attachments.isEmpty) {
-                composed.files.append(.init(name: original.name, contentType: original.contentType, content: content))
-            }
-        }
+        if let original { composed = try await adding(original, to: composed, isForward: isForward) }
+        try await remember(mail.heading.recipients, of: message, answering: target, in: conversation)
         try await MailConnection.using(.smtp, of: mailbox, context) { [composed] in
             try await Submission($0, from: sender).send(composed.encoded, to: mail.heading.recipients)
         }
@@ -186,30 +186,15 @@ struct MailSender: Sendable {
         return composed
     }
 
-    private func compose(
-        _ message: OutgoingMessage, _ mail: OutgoingMail, answering target: ReceivedMessage?, in conversation: String
-    ) async throws -> ComposedMail {
-        var composed = envelope(mail.messageId)
-        composed.to = mail.heading.to
-        composed.cc = mail.heading.cc
-        composed.subject = mail.heading.subject
-        composed.text = message.text
-        composed.isAutomatic = message.agent == nil
-        if let signature = mail.signature { composed.sign(signature) }
-        if let details = target?.details {
-            let ids = "\(details["references"] ?? "")\n\(details["messageId"] ?? "")"
-            composed.references = ids.split(separator: "\n").map(String.init)
-            composed.inReplyTo = mail.heading.action == .forward ? nil : details["messageId"]
-        } else {
-            let earlier = try await OutgoingMail.list(
-                in: conversation, before: mail.number, limit: Self.historyLimit, services.database)
-            composed.references = earlier.map(\.messageId)
-            composed.inReplyTo = earlier.last?.messageId
-        }
-        for file in message.files {
-            let content = try await context.content(of: file)
-            composed.files.append(.init(name: file.name, contentType: file.contentType, content: content))
-        }
-        return composed
+    /// Stores the recipients that the agent has entered. A customer's own contacts are offered to no other conversation.
+    private func remember(
+        _ recipients: [String], of message: OutgoingMessage, answering target: ReceivedMessage?, in conversation: String
+    ) async throws {
+        let entered = recipients.filter { $0 != message.to && target?.involves([$0]) != true }
+        let cluster = services.cluster.client(forChannel: context.channel)
+        guard !entered.isEmpty, let division = try await cluster.conversationIfPresent(conversation)?.division
+        else { return }
+        try await RecipientStore(database: services.database).add(
+            entered, of: conversation, division: division, at: services.now)
     }
 }

@@ -1,30 +1,39 @@
 import AppCore
 import Channels
+import HTMLText
 import JSONDocuments
+import MailFormat
 
-/// An agent's own signature, which replaces that of the mailbox.
+/// The signature of an agent or a mailbox. An agent's own replaces that of the mailbox.
 struct MailSignature: APIModel {
     static let lengthLimit = 2_000
+    /// Leaves room for a logo as a `data:` address.
+    static let htmlLimit = 60_000
     static let placeholderList = values(agent: "", mailbox: nil).keys.sorted().map { "{{\($0)}}" }
         .joined(separator: ", ")
     static let rules = [
-        "text": FieldRule(.text(0...lengthLimit), note: "Empty for the mailbox's. Placeholders: \(placeholderList).")
+        "text": FieldRule(.text(0...lengthLimit), note: "Empty for the mailbox's. Placeholders: \(placeholderList)."),
+        "html": FieldRule(.text(0...htmlLimit), note: "Is sanitized, and replaces the text."),
     ]
 
     static let routes = [
         Route(.get, "/mail-signature", "Read your email signature", access: .permission(.useDesktop)) { call, user in
-            MailSignature(text: try await ComposerStore(database: call.services.database).signature(of: user.id) ?? "")
+            try await ComposerStore(database: call.services.database).signature(of: user.id) ?? MailSignature(text: "")
         },
         Route(.put, "/mail-signature", "Set your email signature", access: .permission(.useDesktop)) {
-            (call: Call, user: Principal, signature: MailSignature) in
-            try await ComposerStore(database: call.services.database).setSignature(signature.text, of: user.id)
+            (call: Call, user: Principal, written: MailSignature) in
+            let signature = try await written.filling([:])
+            try await ComposerStore(database: call.services.database).setSignature(signature, of: user.id)
             return signature
         },
     ]
 
     let text: String
+    var html: String?
 
-    func problems() -> [FieldProblem] { Self.problems(of: text, at: "/text") }
+    func problems() -> [FieldProblem] {
+        Self.problems(of: text, at: "/text") + Self.problems(ofHTML: html, at: "/html")
+    }
 
     static func problems(of text: String, at pointer: String) -> [FieldProblem] {
         guard let unknown = text.filling(values(agent: "", mailbox: nil)).firstMatch(of: /\{\{[^{}]{0,64}\}\}/) else {
@@ -33,12 +42,43 @@ struct MailSignature: APIModel {
         return [FieldProblem(pointer, "has the unknown placeholder \(unknown.0); use \(placeholderList)")]
     }
 
-    /// Returns the text below this agent's mail from this mailbox.
+    static func problems(ofHTML html: String?, at pointer: String) -> [FieldProblem] {
+        guard let html else { return [] }
+        guard let safe = SafeHTML(html, keepsLayout: true) else { return [FieldProblem(pointer, SafeHTML.tooComplex)] }
+        guard safe.remotePictures.isEmpty, safe.pictures.allSatisfy({ $0.contentId == nil }) else {
+            return [
+                FieldProblem(pointer, "must have each picture as a data: address of a PNG, JPEG, GIF or WebP image")
+            ]
+        }
+        guard safe.text.unicodeScalars.count <= lengthLimit else {
+            return [FieldProblem(pointer, "must have at most \(lengthLimit) characters of text")]
+        }
+        let filled = safe.replacingText { $0.filling(values(agent: "", mailbox: nil)) }.text
+        guard filled.filling(values(agent: "", mailbox: nil)) == filled else {
+            return [FieldProblem(pointer, "has a placeholder that is only partly formatted; format all of it")]
+        }
+        return problems(of: filled, at: pointer)
+    }
+
+    /// Returns the signature below this agent's mail from this mailbox.
     static func filled(
         for agent: String, named name: String, _ mailbox: Mailbox, _ services: Services
-    ) async throws -> String? {
+    ) async throws -> MailSignature? {
         let own = try await ComposerStore(database: services.database).signature(of: agent)
-        return (own ?? mailbox.sending.signature)?.filling(values(agent: name, mailbox: mailbox)).nonBlank
+        let shared = MailSignature(text: mailbox.sending.signature ?? "", html: mailbox.sending.signatureHtml)
+        let chosen = own.flatMap { $0.text.nonBlank == nil ? nil : $0 } ?? shared
+        let filled = try await chosen.filling(values(agent: name, mailbox: mailbox))
+        return filled.text.nonBlank == nil ? nil : filled
+    }
+
+    /// Sanitizes the HTML, and derives the text from it.
+    private func filling(_ values: [String: String]) async throws -> MailSignature {
+        guard let html = html?.nonBlank, let safe = try await SafeHTML.read(html, keepsLayout: true) else {
+            return MailSignature(text: text.filling(values))
+        }
+        let filled = safe.replacingText { $0.filling(values) }
+        let words = filled.replacingPictures { _ in nil }.text
+        return MailSignature(text: words.nonBlank ?? filled.text, html: filled.markup)
     }
 
     private static func values(agent: String, mailbox: Mailbox?) -> [String: String] {

@@ -15,6 +15,9 @@ struct SendingSettings: APIModel {
             .text(1...MailSignature.lengthLimit),
             note: "For agents who have none of their own. Placeholders: \(MailSignature.placeholderList).",
             widget: .multiline),
+        "signatureHtml": FieldRule(
+            .text(1...MailSignature.htmlLimit), title: "Formatted signature",
+            note: "Replaces the plain signature, and has the same placeholders. It can have a logo."),
         "quoteHistory": FieldRule(title: "Quote the customer's mail in replies", standard: true),
         "review": FieldRule(
             title: "Supervisor review", note: "Holds agents' mail until it is approved. Without a rule, review is off.",
@@ -24,11 +27,13 @@ struct SendingSettings: APIModel {
     let fromName: String?
     let fromAddress: String?
     let signature: String?
+    let signatureHtml: String?
     let quoteHistory: Bool
     let review: [MailReviewRule]
 
     func problems() -> [FieldProblem] {
         var problems = MailSignature.problems(of: signature ?? "", at: "/sending/signature")
+        problems += MailSignature.problems(ofHTML: signatureHtml, at: "/sending/signatureHtml")
         if let fromAddress, HeaderText.address(fromAddress) == nil {
             problems.append(FieldProblem("/sending/fromAddress", "must be one email address"))
         }

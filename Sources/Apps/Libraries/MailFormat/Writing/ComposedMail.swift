@@ -1,7 +1,7 @@
 import CGMime
 import Foundation
 
-/// A mail to send, as plain text in UTF-8, optionally with HTML and attachments.
+/// A mail to send, as plain text in UTF-8, optionally with HTML, its pictures, and attachments.
 package struct ComposedMail: Sendable {
     package struct File: Sendable {
         let name: String
@@ -37,6 +37,10 @@ package struct ComposedMail: Sendable {
     package var text = ""
     package var html: String?
     package var files: [File] = []
+    /// The rules for a forwarded mail within ``html``.
+    var styleSheet = ""
+    /// The targets of the `cid:` addresses in ``html``, in the order of ``contentId(ofPicture:)``.
+    var pictures: [File] = []
 
     package init(messageId: String, from: MailParty, date: Date) {
         self.messageId = messageId
@@ -98,8 +102,27 @@ package struct ComposedMail: Sendable {
 
     private func body() -> UnsafeMutablePointer<GMimeObject>? {
         let plain = Self.part(text, subtype: "plain")
-        let content = html.map { Self.multipart("alternative", [plain, Self.part($0, subtype: "html")]) } ?? plain
+        let content = html.map { Self.multipart("alternative", [plain, formattedPart($0)]) } ?? plain
         return files.isEmpty ? content : Self.multipart("mixed", [content] + files.map(Self.part))
+    }
+
+    func contentId(ofPicture index: Int) -> String { "picture\(index + 1).\(messageId)" }
+
+    /// The HTML with its pictures, as RFC 2387 describes.
+    private func formattedPart(_ html: String) -> UnsafeMutablePointer<GMimeObject>? {
+        let page =
+            styleSheet.isEmpty ? html : "<html><head><style>\(styleSheet)</style></head><body>\(html)</body></html>"
+        let root = Self.part(page, subtype: "html")
+        guard !pictures.isEmpty else { return root }
+        let parts = pictures.enumerated().map { index, picture in
+            let part = Self.part(picture)
+            g_mime_object_set_disposition(part, "inline")
+            g_mime_object_set_content_id(part, contentId(ofPicture: index))
+            return part
+        }
+        let related = Self.multipart("related", [root] + parts)
+        g_mime_object_set_content_type_parameter(related, "type", "text/html")
+        return related
     }
 
     private static func multipart(
