@@ -254,7 +254,8 @@ let package = Package(
         feature("Desktop", "CustomerImport", ["Imports", "MailAddresses"]),
         feature("Desktop", "CustomerSearch", ["Alerts"]),
         feature("Desktop", "MessageStore", ["Cryptography", hummingbird]),
-        feature("Desktop", "Desktop", ["MessageStore"]),
+        feature("Desktop", "Desktop", ["Alerts", "MessageStore"]),
+        feature("Desktop", "CustomerNotes", ["Desktop"]),
         feature("Desktop", "AgentScripts", ["DataActions", "Desktop", "Expressions"]),
         feature("Desktop", "Assist", ["AgentScripts", "Bots"]),
         feature(
@@ -282,7 +283,7 @@ let package = Package(
         feature("Phone", "Calls", ["FlowRuns", "Payments", "Recordings", "Reporting", "PhoneSetup", nioPosix]),
         feature("Colleagues", "PhoneSystems", ["Alerts", "PhoneNumbers", "PhoneSetup"]),
         feature("Colleagues", "Colleagues", ["Mail", "Calls", "PhoneSystems"]),
-        feature("Colleagues", "TeamChat", ["MessageStore", "PhoneSetup"]),
+        feature("Colleagues", "TeamChat", ["Desktop", "MessageStore", "PhoneSetup"]),
         library("Apps/Outbound", "Pacing"),
         feature(
             "Outbound", "Campaigns",
@@ -297,7 +298,7 @@ let package = Package(
             "Apps/Assembly", "AllFeatures",
             [
                 "Assist", "Colleagues", "CustomerSearch", "Dashboards", "ExternalRouting", "JourneyAnalysis",
-                "Recovery", "Retention",
+                "CustomerNotes", "Recovery", "Retention",
                 "MetaChannels", "Quality", "ReportExports", "SocialNetworks", "Supervision", "CoBrowse", "Engagement",
                 "Dialer", "Coaching", "TeamChat", "WorkCapture", "WorkTriggers", "CustomerImport", "SystemHealth",
             ]),

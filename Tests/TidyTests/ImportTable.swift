@@ -138,7 +138,8 @@ enum ImportTable {
             feature + " Bots ConfigurationBatches DataActions FlowEngine Hummingbird Knowledge TextFiles YAMLDocuments"),
         "WorkTriggers": Row(
             12, feature + " Alerts ConfigurationBatches DataActions Expressions FlowEngine Flows Webhooks"),
-        "Desktop": Row(9, feature + " MessageStore"),
+        "CustomerNotes": Row(10, feature + " Desktop"),
+        "Desktop": Row(9, feature + " Alerts MessageStore"),
         "AgentScripts": Row(10, feature + " DataActions Desktop Expressions"),
         "WorkCapture": Row(
             10,
@@ -205,7 +206,7 @@ enum ImportTable {
             feature
                 + " Accounts Alerts FileStorage Hummingbird LanguageModels Mail MessageStore PhoneAudio PhoneSystems Recordings PhoneSetup SaidValues TextAnalysis Calls"
         ),
-        "TeamChat": Row(13, feature + " Accounts Cryptography FileStorage Hummingbird MessageStore PhoneSetup"),
+        "TeamChat": Row(13, feature + " Accounts Cryptography Desktop FileStorage Hummingbird MessageStore PhoneSetup"),
         "Dialer": Row(15, feature + " CallControl Campaigns Flows Pacing PhoneSetup Calls"),
         "MessageCampaigns": Row(16, feature + " Campaigns Channels Expressions Hummingbird Mail SMS"),
         "Quality": Row(
@@ -226,7 +227,7 @@ enum ImportTable {
                 + "FlowRuns Flows Imports JourneyAnalysis Knowledge LanguageModels Mail MessageCampaigns MessageStore "
                 + "Messengers MetaChannels Payments PhoneSetup PhoneSystems Quality Recordings Recovery ReportExports "
                 + "Reporting SMS Social SocialNetworks Supervision TeamChat WebChat Webhooks WhatIf WorkCapture "
-                + "Workforce WorkTriggers CustomerImport Retention"
+                + "Workforce WorkTriggers CustomerImport CustomerNotes Retention"
         ),
         "tandem-apps": Row(
             19,

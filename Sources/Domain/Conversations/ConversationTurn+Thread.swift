@@ -26,9 +26,13 @@ extension ConversationTurn {
         startInteraction()
     }
 
-    /// Each message repeats the visitor's claim, also after an agent has corrected the link.
+    /// Each message repeats the visitor's claim or the sender's address, also after an agent has corrected the link.
     private func withoutIgnoredClaim(_ next: NewConversation) -> NewConversation {
-        guard next.isUnverified, let work = state.work, work.ignoresClaims else { return next }
+        guard let work = state.work else { return next }
+        let isSameSender = !next.customer.isEmpty && next.customer.allSatisfy(work.customer.contains)
+        guard next.isUnverified ? work.ignoresClaims : work.verification == .corrected && isSameSender else {
+            return next
+        }
         var corrected = next
         corrected.inheritLink(of: work, at: context.format)
         return corrected

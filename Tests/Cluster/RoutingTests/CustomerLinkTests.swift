@@ -51,6 +51,23 @@ import Testing
         #expect(bench.state.mentioned.isEmpty)
     }
 
+    @Test func `a corrected link outlasts further messages from the same address, but not from another`() {
+        var mail = NewConversation(queue: sales, media: .email, customer: [Attribute("email", "zoe@example.org")])
+        mail.identification = .known(zoe)
+        let ben = CustomerID("ben")
+        var bench = Bench<ConversationState>("c1")
+        bench.give(.follow(mail, within: .zero))
+        bench.give(.unlink(zoe, dropping: []))
+        bench.give(.follow(mail, within: .zero))
+        bench.give(.claim(zoe))
+        #expect(bench.state.work?.identification == .anonymous)
+        bench.give(.identify(ben))
+        #expect(bench.give(.follow(mail, within: .zero)).reply != .alreadyEnded)
+        #expect(bench.state.work?.verifiedCustomer == ben)
+        mail.customer = [Attribute("email", "zoe@work.example")]
+        #expect(bench.give(.follow(mail, within: .zero)).reply == .alreadyEnded)
+    }
+
     @Test func `a customer's state needs format 25 only while it has an undone link`() {
         let id = ConversationID("c-9")
         var bench = Bench<CustomerState>(zoe.key)

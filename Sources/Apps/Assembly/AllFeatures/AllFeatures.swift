@@ -11,6 +11,7 @@ import Coaching
 import CoBrowse
 import Colleagues
 import CustomerImport
+import CustomerNotes
 import CustomerSearch
 import Dashboards
 import DataActions
@@ -65,6 +66,6 @@ package enum AllFeatures {
         MailReplies.self, SocialNetworks.self,
         MetaChannels.self, PhoneSetup.self, Recordings.self, Calls.self, MessageCampaigns.self, Campaigns.self,
         Quality.self, Workforce.self, Coaching.self, CoBrowse.self, Engagement.self, PhoneSystems.self,
-        Colleagues.self, TeamChat.self, Imports.self, CustomerImport.self,
+        Colleagues.self, TeamChat.self, Imports.self, CustomerImport.self, CustomerNotes.self,
     ]
 }

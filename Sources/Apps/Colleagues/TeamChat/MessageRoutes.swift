@@ -1,4 +1,5 @@
 import AppCore
+import Desktop
 import JSONDocuments
 import TandemSDK
 
@@ -13,7 +14,10 @@ struct MessageRoutes: Sendable {
                 .identifier, note: "Ids of files that you uploaded to this chat.", standard: [], count: 0...5,
                 unique: ""),
             "conversation": FieldRule(
-                .identifier, note: "Links to a conversation that you may read. Its erasure deletes the message."),
+                .identifier,
+                note:
+                    "Links to a conversation that you may read, and shares it if you may. Its erasure deletes the message."
+            ),
         ]
 
         let clientId: String
@@ -68,15 +72,24 @@ struct MessageRoutes: Sendable {
         let user = member.user
         try Self.sending.take(user.id, now: services.now)
         if let conversation = input.conversation {
-            do { _ = try await services.cluster.client(for: user).conversation(conversation) } catch let error
-                as TandemError
-                where [403, 404].contains(error.status)
-            {
+            do {
+                _ = try await services.reading(conversation, as: user) { try await $0.conversation(conversation) }
+            } catch let error as TandemError where [403, 404].contains(error.status) {
                 throw Problem.invalid("/conversation", "is not a conversation that you may read")
             }
         }
         return try await store.send(
-            input.text, files: input.files, conversation: input.conversation, clientID: input.clientId, by: member)
+            input.text, files: input.files, conversation: input.conversation,
+            sharedBy: sharer(user, of: input.conversation), clientID: input.clientId, by: member)
     }
 
+    /// Nil unless the user may read the transcript and share it. An agent who declined the offer can only link to it.
+    private func sharer(_ user: Principal, of conversation: String?) async throws -> ConversationReader? {
+        guard let conversation, user.has(.shareConversations) else { return nil }
+        do {
+            return try await ConversationReader(user, of: conversation, admitsLookUp: true, services)
+        } catch let error as TandemError where [403, 404].contains(error.status) {
+            return nil
+        }
+    }
 }

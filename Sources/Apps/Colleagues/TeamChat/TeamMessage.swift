@@ -12,7 +12,8 @@ struct TeamMessage: APIModel {
         "kind": FieldRule(
             note: "For created and renamed the text is the group's name, and for added and removed the member's."),
         "author": FieldRule(note: "Absent once the user is deleted."),
-        "conversation": FieldRule(note: "A customer's conversation. The link gives no right to read it."),
+        "conversation": FieldRule(
+            note: "A customer's conversation. If the sender may share, members of its division can read it."),
     ]
     /// The files of a row of `team_messages` named `message`, as JSON.
     static let files: SQL = """

@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import Desktop
 
 /// Stores the messages that users write.
 struct TeamMessageStore {
@@ -19,8 +20,10 @@ struct TeamMessageStore {
     }
 
     /// Returns the new message, or the sender's earlier one with this `clientID`.
+    /// - Parameter sharer: gives the chat's members the right to read the conversation.
     func send(
-        _ text: String, files: [String], conversation: String?, clientID: String, by member: ChatMember
+        _ text: String, files: [String], conversation: String?, sharedBy sharer: ConversationReader?, clientID: String,
+        by member: ChatMember
     ) async throws -> TeamMessage {
         let chat = member.chat
         let user = member.user
@@ -35,6 +38,9 @@ struct TeamMessageStore {
                 .text, text, by: user, clientID: clientID, conversation: conversation, in: transaction
             )
             try await ChatFiles(services: services).attach(files, to: number, by: member, in: transaction)
+            if let sharer {
+                try await ConversationShares.add(chat.members(in: transaction), by: sharer, services, in: transaction)
+            }
             return try await rows(where: own, limit: 1, in: transaction)[0].decode()
         }
     }

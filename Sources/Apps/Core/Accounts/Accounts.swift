@@ -6,12 +6,13 @@ package enum Accounts: Feature {
     package static let storedData: [DataKind] = [
         .configured("users", "client_secrets", "user_identities", "user_grants", "scim_resources", "scim_members"),
         .working.tables("sessions", bound: "The latest sessions of each user")
-            .tables("revoked_tokens", bound: "Until the token expires"),
+            .tables("revoked_tokens", bound: "Until the token expires").tables("role_defaults", bound: "Fixed rows"),
     ]
     package static let isRequired = true
     package static let permissions = [Permission.manageUsers, .provisionUsers]
     /// A restore must not revive a session that has ended since the backup.
     package static let transientTables = ["sessions"]
+    package static let automaticTables = ["role_defaults"]
     package static let migrations = [
         """
         CREATE TABLE users (
@@ -36,6 +37,7 @@ package enum Accounts: Feature {
         AccountLinks.schema, ClientSecrets.schema, SCIMStore.schema,
         "CREATE INDEX CONCURRENTLY IF NOT EXISTS users_admins ON users (id) WHERE 'admin' = ANY(roles)",
         "CREATE INDEX CONCURRENTLY IF NOT EXISTS grants_admins ON user_grants (user_id) WHERE 'admin' = ANY(roles)",
+        RoleOptions.migration,
     ]
 
     /// Users are staff, not customers.
@@ -56,6 +58,7 @@ package enum Accounts: Feature {
         let setup = SetupRoutes(users: users, sessions: sessions)
         services.sessions = sessions
         registry.add(roles)
+        registry.add(ConfigurationStore<RoleOptions>(services))
         registry.batchKinds.append(users)
         let mappings = ConfigurationStore<GroupMapping>(services)
         registry.add(providers)
@@ -76,7 +79,7 @@ package enum Accounts: Feature {
         registry.jobs += [UserAgents(users: users).job, directory.completion]
         registry.startupJobs.append(SCIMStore.completionName)
         registry.backgroundTasks += [sessions.accounts.run, sessions.standbyDesktops.run, rights.custom.run]
-        registry.backgroundTasks += tokens.backgroundTasks
+        registry.backgroundTasks += tokens.backgroundTasks + [rights.options.run]
         registry.startupSteps.append { try await setup.printLinkIfRequired(services) }
     }
 }

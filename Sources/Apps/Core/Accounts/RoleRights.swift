@@ -1,4 +1,5 @@
 import AppCore
+import Database
 import Foundation
 
 /// Resolves roles to their rights.
@@ -12,11 +13,19 @@ struct RoleRights: Sendable {
 
     private let store: ConfigurationStore<Role>
     let custom: StandbyCopy<Role>
+    /// The optional permissions that are switched on, by role.
+    let options: StandbyCopy<[String]>
     private let builtIn: [String: Role]
+    private let rolesWithOptions: Set<String>
 
     init(_ services: Services, roles: ConfigurationStore<Role>) {
         store = roles
         custom = roles.standbyCopy { _ in CredentialWatch.recheck(nil, services) }
+        options = StandbyCopy(
+            RoleOptions.info.path, services, topics: [ConfigurationStore<RoleOptions>.topic],
+            didInvalidate: { _ in CredentialWatch.recheck(nil, services) },
+            load: { _ in try await RoleOptions.inForce(in: services.database) })
+        rolesWithOptions = Set(services.permissions.flatMap(\.optionalRoles).map(\.rawValue))
         var builtIn: [String: Role] = [:]
         for role in ClusterRole.allCases {
             let permissions = services.permissions.filter { $0.roles.contains(role) }.map(\.id)
@@ -38,10 +47,16 @@ struct RoleRights: Sendable {
         for id in rights.roles where builtIn[id] == nil {
             if let role = try await role(id, from: source) { granted.append(role) }
         }
-        let allowed: [String] = granted.flatMap(\.permissions) + extra.map(\.id)
+        var allowed: [String] = granted.flatMap(\.permissions) + extra.map(\.id)
+        for id in rights.roles where rolesWithOptions.contains(id) { allowed += try await options(of: id) }
         return Principal(
             id: id, name: name, clusterRoles: ClusterRole.allCases.filter(granted.flatMap(\.clusterRoles).contains),
             divisions: rights.divisions, permissions: Set(allowed).sorted())
+    }
+
+    /// Returns none if an outage has left them unknown, so that agents keep working.
+    private func options(of role: String) async throws -> [String] {
+        do { return try await options.read(role).value ?? [] } catch DatabaseError.unavailable { return [] }
     }
 
     private func role(_ id: String, from source: Source) async throws -> Role? {
@@ -51,5 +66,6 @@ struct RoleRights: Sendable {
 
     func mayHaveChanged(_ roles: [String], since time: Date) -> Bool {
         roles.contains { builtIn[$0] == nil && custom.changes.mayHaveChanged($0, since: time) }
+            || roles.contains { rolesWithOptions.contains($0) && options.changes.mayHaveChanged($0, since: time) }
     }
 }

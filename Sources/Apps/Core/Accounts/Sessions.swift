@@ -220,6 +220,17 @@ final class Sessions: SessionAuthenticator {
         return found
     }
 
+    func users(
+        matching search: UserSearch, with permission: Permission, in division: String?
+    ) async throws -> [(user: Principal, username: String)] {
+        var found: [(user: Principal, username: String)] = []
+        for user in try await search.users(in: division, services.database) {
+            let principal = try await roles.principal(id: user.id, name: user.name, user.allRights, from: .database)
+            if principal.has(permission), principal.sees(division) { found.append((principal, user.username)) }
+        }
+        return found
+    }
+
     private func read(_ text: String) -> SessionCookie? {
         services.signer.verify(text, for: Self.purpose, as: SessionCookie.self)
     }

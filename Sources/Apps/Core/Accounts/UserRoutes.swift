@@ -3,13 +3,19 @@ import AppCore
 /// The administration of users.
 struct UserRoutes: Sendable {
     private struct PermissionInfo: APIModel {
-        static let rules = ["roles": FieldRule(note: "The built-in roles that have it.")]
+        static let rules = [
+            "roles": FieldRule(note: "The built-in roles that have it now."),
+            "optionalRoles": FieldRule(note: "The built-in roles for which /role-options switches it on and off."),
+        ]
         let id: String
         let roles: [String]
+        let optionalRoles: [String]
 
-        init(_ permission: Permission) {
+        init(_ permission: Permission, options: [String: [String]]) {
             id = permission.id
-            roles = permission.roles.map(\.rawValue) + permission.extraRoles.map(\.rawValue)
+            optionalRoles = permission.optionalRoles.map(\.rawValue)
+            let switchedOn = optionalRoles.filter { options[$0]?.contains(permission.id) == true }
+            roles = permission.roles.map(\.rawValue) + switchedOn + permission.extraRoles.map(\.rawValue)
         }
     }
 
@@ -41,7 +47,8 @@ struct UserRoutes: Sendable {
                 let all = call.services.permissions.filter { $0.id > call.query["cursor"] ?? "" }.sorted {
                     $0.id < $1.id
                 }
-                return ItemList(all.map { PermissionInfo($0) }, limit: call.limit, cursor: \.id)
+                let options = try await RoleOptions.inForce(in: call.services.database)
+                return ItemList(all.map { PermissionInfo($0, options: options) }, limit: call.limit, cursor: \.id)
             },
         ]
     }

@@ -1,9 +1,10 @@
 import AppCore
+import Database
 
 /// The agent desktop's event connection, notes, read marks, files and standard responses.
 package enum Desktop: Feature {
     package static let name = "desktop"
-    package static let storedData: [DataKind] = [.withConversation("notes")]
+    package static let storedData: [DataKind] = [.withConversation("notes", "conversation_shares")]
     package static let permissions: [Permission] = [.useDesktop, .useNotes, .readResponses, .manageResponses]
     package static let migrations = [
         """
@@ -18,8 +19,17 @@ package enum Desktop: Feature {
             time timestamptz NOT NULL,
             UNIQUE (conversation, author, client_id)
         );
-        """
+        """,
+        ConversationShares.migration,
     ]
+
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any ConversationShareSource.Type).self, by: ConversationShares.self)
+    }
+
+    package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
+        try await ConversationShares.remove(user: id, in: transaction)
+    }
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { DesktopData() }
 
@@ -36,7 +46,8 @@ package enum Desktop: Feature {
 }
 
 extension Permission {
-    static let useNotes = Permission("conversations.notes", roles: [.admin, .supervisor, .agent], isEmbeddable: true)
+    package static let useNotes = Permission(
+        "conversations.notes", roles: [.admin, .supervisor, .agent], isEmbeddable: true)
     static let readResponses = Permission(
         "responses.read", roles: [.admin, .supervisor, .agent, .rulesAuthor], isEmbeddable: true)
     static let manageResponses = Permission("responses.manage", roles: [.admin, .supervisor])

@@ -4,8 +4,10 @@ public import Primitives
 public enum LinkVerification: UInt8, Sendable, WireValue {  // wire: since=25
     case unverified = 0
     case confirmed = 1
-    /// The link was undone. Further claims in the same thread are ignored.
+    /// An unverified link was undone. Further claims in the same thread are ignored.
     case removed = 2
+    /// A verified link was undone. The sender's address no longer decides the link, and a later one is verified.
+    case corrected = 3
 }
 
 extension NewConversation {
@@ -14,7 +16,8 @@ extension NewConversation {
 
     /// Whether the person has only claimed the conversation's identifiers and customer.
     public var isUnverified: Bool {
-        verification.map { $0 != .confirmed } ?? (hasVisitorInput || attributes.contains(Self.unverifiedMark))
+        verification.map { $0 == .unverified || $0 == .removed }
+            ?? (hasVisitorInput || attributes.contains(Self.unverifiedMark))
     }
 
     /// The attributes that make the link unverified in any format. At their limit, the mark replaces the last one.
@@ -36,7 +39,7 @@ extension NewConversation {
     public var verifiedCustomer: CustomerID? { isUnverified ? nil : identification.customer }
 
     /// Whether a claim can no longer change the link.
-    public var ignoresClaims: Bool { verification == .removed || verifiedCustomer != nil }
+    public var ignoresClaims: Bool { verification == .removed || verification == .corrected || verifiedCustomer != nil }
 
     /// Whether a visitor of the widget has typed an identifier, or could have given one to a flow.
     ///
@@ -62,8 +65,8 @@ extension NewConversation {
 
     /// Removes the customer, the treatment chosen for that customer, and the named members of ``customer``.
     package mutating func unlink(dropping names: [String]) {
+        verification = isUnverified ? .removed : .corrected
         identification = .anonymous
-        verification = .removed
         treatment = nil
         routing.customer = nil
         routing.agentMessage = nil

@@ -14,6 +14,7 @@ extension LinkVerification {
         case 0: self = .unverified
         case 1: self = .confirmed
         case 2: self = .removed
+        case 3: self = .corrected
         case let tag: throw .unknownTag("link verification", Int(tag))
         }
     }

@@ -26,6 +26,14 @@ struct DisplayNames {
         }
     }
 
+    init(of conversations: [ConversationBody]) {
+        for names in conversations.map({ DisplayNames(of: $0, explained: []) }) {
+            agents.formUnion(names.agents)
+            queues.formUnion(names.queues)
+            wrapUpCodes.formUnion(names.wrapUpCodes)
+        }
+    }
+
     init(of events: [JourneyEvent]) {
         for attribute in events.flatMap(\.attributes) {
             switch attribute.name {

@@ -61,12 +61,17 @@ enum ConversationRoutes {
         _ text: String, seen view: ConversationView, _ request: APIRequest, _ services: APIServices
     ) async throws -> ConversationBody {
         let body = try await body(of: view, services)
-        if mayRead(body, request.principal) { return body }
-        // The queue's message to the conversation may be in flight; the assigned agent knows of the work earlier.
-        guard let agent = request.principal.agent, let held = try await services.live(agent),
-            held.slots.contains(where: { $0.ticket.conversation == view.id })
-        else { throw missing(text) }
+        if try await isKnown(body, to: request.principal, services) { return body }
+        guard try await services.admitsLookUp(of: body.view, by: request) else { throw missing(text) }
         return body
+    }
+
+    static func isKnown(_ body: ConversationBody, to principal: Principal, _ services: APIServices) async throws -> Bool
+    {
+        if mayRead(body, principal) { return true }
+        // The queue's message to the conversation may be in flight; the assigned agent knows of the work earlier.
+        guard let agent = principal.agent, let held = try await services.live(agent) else { return false }
+        return held.slots.contains { $0.ticket.conversation == body.view.id }
     }
 
     static func mayRead(_ body: ConversationBody, _ principal: Principal) -> Bool {

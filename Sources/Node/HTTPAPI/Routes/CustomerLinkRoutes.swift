@@ -4,7 +4,7 @@ internal import JSONDocuments
 import Primitives
 import Routing
 
-/// Links a conversation to a customer, confirms an unverified link, and undoes a link.
+/// Links a conversation to a customer, confirms an unverified link, and corrects or undoes a link.
 enum CustomerLinkRoutes {
     private static let path = "\(Route.base)/conversations/{id}/customer"
     private static let roles: [Role] = [.admin, .supervisor, .integration, .agent]
@@ -13,6 +13,7 @@ enum CustomerLinkRoutes {
         [
             .required("customer", .identifier),
             .optional("unverified", .flag, "True if the person has only claimed to be this customer."),
+            .optional("replaces", .identifier, "Corrects a verified link: the customer who is linked by mistake."),
         ])
 
     static let routes: [Route] = [
@@ -31,19 +32,53 @@ enum CustomerLinkRoutes {
 
     private static func link(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let access = try await ConversationAccess(request, services)
-        let before = access.conversation.view
-        var customer = try await access.customers(request, services).find(request.body["customer"]?.text ?? "").id
+        let customer = try await access.customers(request, services).find(request.body["customer"]?.text ?? "").id
         if request.body["unverified"]?.flag == false { try services.require(.v25, for: "verifying customer links") }
+        try await checkCorrection(access, request, services)
+        let view = try await link(access.conversation.view, to: customer, request, services)
+        return APIAnswer(200, ConversationBody(view, services).body)
+    }
+
+    /// Refuses the request's `replaces` unless the caller may undo the verified link that it names.
+    static func checkCorrection(
+        _ access: ConversationAccess, _ request: APIRequest, _ services: APIServices
+    )
+        async throws
+    {
+        guard let replaced = request.body["replaces"]?.text else { return }
+        try services.require(.v25, for: "correcting customer links")
+        guard request.body["unverified"]?.flag != true else {
+            throw Problem.invalid("/unverified", "cannot be true in a correction")
+        }
+        guard let linked = access.conversation.view.work.verifiedCustomer, linked.key == replaced else { return }
+        try await requireRemovable(CustomerGroup(of: linked, services.system), access, request, services)
+    }
+
+    private static func requireRemovable(
+        _ group: CustomerGroup?, _ access: ConversationAccess, _ request: APIRequest, _ services: APIServices
+    ) async throws {
+        try await access.requireCustomerEditing(request, services)
+        guard group?.legalHold == nil else { throw Problem.conflict("The customer is under a legal hold") }
+    }
+
+    /// Links the conversation, in place of a claimed customer or of the one that the request `replaces`.
+    static func link(
+        _ before: ConversationView, to wanted: CustomerID, _ request: APIRequest, _ services: APIServices
+    ) async throws -> ConversationView {
+        var customer = wanted
         let isClaim = request.body["unverified"]?.flag == true
-        if !isClaim, before.work.isUnverified, services.node.format >= .v25,
-            let claimed = before.work.identification.customer, claimed != customer
+        if !isClaim, services.node.format >= .v25, let current = before.work.identification.customer,
+            current != customer, before.work.isUnverified || current.key == request.body["replaces"]?.text
         {
-            let group = try await CustomerGroup(of: claimed, services.system)
+            let group = try await CustomerGroup(of: current, services.system)
             if group?.members.contains(where: { $0.id == customer }) == true {
-                customer = claimed
+                customer = current
             } else {
-                _ = try await remove(claimed, of: group, from: before, services)
+                _ = try await remove(current, of: group, from: before, request, services)
             }
+        }
+        if !isClaim, !request.principal.isApplications, before.work.verifiedCustomer != customer {
+            try await services.accesses.note(.linked, of: [customer], by: request, services)
         }
         let linked =
             if isClaim {
@@ -54,11 +89,11 @@ enum CustomerLinkRoutes {
         guard let view = linked else { throw ConversationRoutes.missing(before.id.key) }
         guard view.work.identification.customer == customer else {
             throw Problem.conflict(
-                view.work.verification == .removed
+                view.work.identification.customer == nil && view.work.ignoresClaims
                     ? "The conversation's link was undone, so it accepts only a verified one"
                     : "The conversation belongs to another customer")
         }
-        return APIAnswer(200, ConversationBody(view, services).body)
+        return view
     }
 
     /// Before format 25 the mark is an attribute, which can change only until an agent is connected.
@@ -83,20 +118,17 @@ enum CustomerLinkRoutes {
         let view = access.conversation.view
         guard let customer = view.work.identification.customer else { return APIAnswer(200, access.conversation.body) }
         let group = try await CustomerGroup(of: customer, services.system)
-        if !view.work.isUnverified {
-            guard access.agent == nil else {
-                throw Problem.forbidden("An agent can undo only an unverified link. Ask a supervisor")
-            }
-            guard group?.legalHold == nil else { throw Problem.conflict("The customer is under a legal hold") }
-        }
-        let unlinked = try await remove(customer, of: group, from: view, services)
+        if !view.work.isUnverified { try await requireRemovable(group, access, request, services) }
+        let unlinked = try await remove(customer, of: group, from: view, request, services)
         return APIAnswer(200, ConversationBody(unlinked, services).body)
     }
 
     /// Also drops the customer's identifiers if the person only claimed them, so that nothing is sent to them.
     private static func remove(
-        _ customer: CustomerID, of group: CustomerGroup?, from view: ConversationView, _ services: APIServices
+        _ customer: CustomerID, of group: CustomerGroup?, from view: ConversationView, _ request: APIRequest,
+        _ services: APIServices
     ) async throws -> ConversationView {
+        try await services.accesses.note(.unlinked, of: [customer], by: request, services)
         let held = view.work.isUnverified ? group?.whole.identifiers ?? [] : []
         let claimed = view.work.customer.filter { given in
             guard let kind = CustomerIdentifier.Kind(rawValue: given.name),

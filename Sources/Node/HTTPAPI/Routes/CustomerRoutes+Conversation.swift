@@ -11,6 +11,10 @@ extension CustomerRoutes {
         Route(
             method: "GET", template: "\(conversation)/customer", summary: "Read the customer of a conversation",
             roles: roles + [.agent],
+            query: [
+                .init(name: "merged", schema: .choice(["true", "false"]), note: "False: the primary record alone.")
+            ],
+            isConditional: true,
             answers: [
                 .init(
                     status: 200, note: "Includes merged customers; 404 without a customer that you may see.",
@@ -33,7 +37,7 @@ extension CustomerRoutes {
     ]
 
     /// Nil if the conversation is anonymous, or its customer was erased or is hidden from the caller.
-    private static func group(
+    static func group(
         _ access: ConversationAccess, _ request: APIRequest, _ services: APIServices
     ) async throws -> CustomerGroup? {
         let work = access.conversation.view.work
@@ -49,12 +53,18 @@ extension CustomerRoutes {
             throw Problem.notFound("customer linked to this conversation")
         }
         try await services.accesses.note(.read, of: group.members.map(\.id), by: request, services)
-        return APIAnswer(200, CustomerBody.view(group.whole, at: services.now))
+        guard request.query["merged"] == "false" else {
+            return APIAnswer(200, CustomerBody.view(group.whole, at: services.now))
+        }
+        return APIAnswer(200, CustomerBody.view(group.primary, at: services.now)).tagged(group.primary.revision)
     }
 
     private static func readJourney(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let began = services.now
         let access = try await ConversationAccess(request, services)
+        guard !access.isLookUp || request.principal.agentRights.readsHistory else {
+            throw Problem.forbidden("Only this conversation was shared with you, and not its customer's journey")
+        }
         let members = try await group(access, request, services)?.members ?? []
         let page = try await journey(
             of: members, access.customers(request, services), handling: access.conversation.view.id, asOf: began,

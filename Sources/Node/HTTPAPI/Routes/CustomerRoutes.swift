@@ -74,12 +74,26 @@ enum CustomerRoutes {
 
     private static func create(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let country = try await services.rules().country()
-        var (profile, identifiers) = try CustomerBody.read(request.body, country: country, at: services.now)
-        profile.divisions = try divisions(request, services)
+        let view = try await create(
+            newID(for: request), in: divisions(request, services), country: country, request, services)
+        return APIAnswer(201, CustomerBody.view(view, at: services.now)).tagged(view.revision)
+            .with("Location", "\(all)/\(view.id)").warningOfAssumedNumbers(in: request, country: country)
+    }
+
+    /// Returns the same id for each repetition of a request with an idempotency key.
+    static func newID(for request: APIRequest) -> CustomerID {
         let source = request.idempotencyKey.map {
             "\(request.principal.subject.utf8.count) \(request.principal.subject) \($0)"
         }
-        let id = CustomerID(IDFormat.customer.name(of: source))
+        return CustomerID(IDFormat.customer.name(of: source))
+    }
+
+    /// Creates the customer in the request's body.
+    static func create(
+        _ id: CustomerID, in divisions: [String], country: String?, _ request: APIRequest, _ services: APIServices
+    ) async throws -> CustomerView {
+        var (profile, identifiers) = try CustomerBody.read(request.body, country: country, at: services.now)
+        profile.divisions = divisions
         let view = try await CallContext.$current.withValue(request.context(keyed: true)) {
             try await services.system.customer(id).create(profile, identifiers: identifiers)
         }
@@ -88,8 +102,7 @@ enum CustomerRoutes {
             _ = try await find(id.key, request, services)
             try await services.accesses.note(.read, of: [id], by: request, services)
         }
-        return APIAnswer(201, CustomerBody.view(view, at: services.now)).tagged(view.revision)
-            .with("Location", "\(all)/\(id)").warningOfAssumedNumbers(in: request, country: country)
+        return view
     }
 
     /// Returns the `divisions` of a new customer, or of one that had `current` before.
@@ -223,11 +236,18 @@ enum CustomerRoutes {
     }
 
     private static func change(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        let text = request.parameter("id")
+        try await change(request, services) { try await find(request.parameter("id"), request, services) }
+    }
+
+    /// Applies the request's body to a customer.
+    /// - Parameter read: returns the customer as it is now, if the caller may change it.
+    static func change(
+        _ request: APIRequest, _ services: APIServices, read: () async throws -> CustomerView
+    ) async throws -> APIAnswer {
         let country = try await services.rules().country()
         // Read again after a concurrent write, unless the request names the version that it replaces.
         for attempt in 0..<changeTries {
-            let before = try await find(text, request, services)
+            let before = try await read()
             _ = try request.expectedVersion(current: before.revision)
             var (profile, identifiers) = try CustomerBody.read(
                 request.body, over: before, country: country, at: services.now)
@@ -241,7 +261,7 @@ enum CustomerRoutes {
                 return APIAnswer(200, CustomerBody.view(view, at: services.now)).tagged(view.revision)
                     .warningOfAssumedNumbers(in: request, country: country)
             case .changedMeanwhile: continue
-            case .unknown, .done, .isMerged, .crowded, .copy: throw missing(text)
+            case .unknown, .done, .isMerged, .crowded, .copy: throw missing(before.id.key)
             }
         }
         throw Problem.notExecuted("Others keep changing this customer")

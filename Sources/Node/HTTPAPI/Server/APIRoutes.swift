@@ -21,6 +21,7 @@ package enum APIRoutes {
             ConversationRoutes.explanations, [ConversationRoutes.secondMedium], ConversationRoutes.messages,
             CustomerRoutes.routes + CustomerRoutes.journeys + CustomerRoutes.rights, CallbackRoutes.routes,
             ConversationRoutes.names, CustomerRoutes.ofConversation, CustomerLinkRoutes.routes, [AuditRoutes.route],
+            CustomerCardRoutes.routes, [CustomerHistoryRoute.route],
             LeaseRoutes.routes, [DeliveryRoute.route],
             ErasureParticipantRoutes.routes, LegalHoldRoutes.routes, RetentionRoutes.routes, CustomerIndexRoutes.routes,
             [CallbackRoutes.followUp],

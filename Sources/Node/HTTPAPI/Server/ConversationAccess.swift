@@ -6,8 +6,10 @@ import Routing
 /// Reading the conversation itself needs less: an agent who declined an offer still sees what became of it.
 struct ConversationAccess {
     let conversation: ConversationBody
-    /// The caller, if it has access only as an agent who has, had or is offered the conversation.
+    /// The caller, if it has access only as an agent.
     let agent: AgentID?
+    /// Whether that agent has no part in the conversation, and reads it through its ``AgentRights``.
+    private(set) var isLookUp = false
 
     /// Loads the conversation that the request's path names.
     /// - Throws: a 404 problem if the caller may not see it, a 403 problem if the caller only declined or missed an
@@ -17,8 +19,8 @@ struct ConversationAccess {
     }
 
     private init(_ view: ConversationView, _ request: APIRequest, _ services: APIServices) async throws {
-        conversation = try await ConversationRoutes.body(request.parameter("id"), seen: view, request, services)
         let principal = request.principal
+        conversation = try await ConversationRoutes.body(of: view, services)
         if !principal.isOnlyAgent, principal.sees(division: conversation.view.work.division) {
             agent = nil
             return
@@ -26,10 +28,13 @@ struct ConversationAccess {
         agent = principal.agent
         if let agent, conversation.involves(agent) { return }
         // An offer rings at the agent before its queue knows, and a consult's offer is not in the conversation at all.
-        guard try await !slots(services).isEmpty else {
-            throw Problem.forbidden(
-                "Only an agent who has or had the conversation, or is being offered it, may do this")
+        guard try await slots(services).isEmpty else { return }
+        isLookUp = try await services.admitsLookUp(of: conversation.view, by: request)
+        guard !isLookUp else { return }
+        guard try await ConversationRoutes.isKnown(conversation, to: principal, services) else {
+            throw ConversationRoutes.missing(request.parameter("id"))
         }
+        throw Problem.forbidden("Only an agent who has or had the conversation, or is being offered it, may do this")
     }
 
     /// Checks the same access, but reads the queue's ticket only if the access depends on it.
@@ -39,6 +44,19 @@ struct ConversationAccess {
         if !principal.isOnlyAgent, principal.sees(division: view.work.division) { return view }
         if let owner = view.owner, owner == principal.agent { return view }
         return try await ConversationAccess(view, request, services).conversation.view
+    }
+
+    /// Refuses a change of the conversation's customer by an agent who lacks the right or has finished the work.
+    func requireCustomerEditing(_ request: APIRequest, _ services: APIServices) async throws {
+        guard let agent else { return }
+        guard request.principal.agentRights.editsCustomers else {
+            throw Problem.forbidden("You may not edit customers or change a verified link. Ask a supervisor")
+        }
+        if conversation.view.ended == nil, conversation.view.owner == agent { return }
+        let isHandling = try await slots(services).contains { if case .reserved = $0.state { false } else { true } }
+        guard isHandling else {
+            throw Problem.forbidden("An agent can change the customer only from accepting until the end of wrap-up")
+        }
     }
 
     /// The agent's own record of its part in the conversation: ringing, connected or in wrap-up.

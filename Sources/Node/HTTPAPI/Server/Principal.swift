@@ -9,6 +9,7 @@ struct Principal: Sendable {
     let expires: Instant
     /// Nil for all divisions.
     let divisions: Set<String>?
+    let agentRights: AgentRights
 
     /// A division of this name in a token stands for all.
     static let allDivisions = "*"
@@ -16,6 +17,7 @@ struct Principal: Sendable {
     init(_ claims: TokenClaims) {
         subject = claims.subject
         roles = Set(claims.roles.compactMap(Role.init))
+        agentRights = AgentRights(among: claims.roles)
         expires = claims.expires
         let isUnlimited = roles.contains(.admin) || claims.divisions.contains(Self.allDivisions)
         divisions = isUnlimited ? nil : Set(claims.divisions)

@@ -57,9 +57,8 @@ struct WorkItemAccess {
         let access = WorkItemAccess(request.principal, found.centre)
         if access.mayRead(found) || (toTake && access.mayTake(found)) { return found }
         // An offer rings at the agent before its queue knows.
-        guard let agent = request.principal.agent, let live = try await services.live(agent),
-            live.slots.contains(where: { $0.ticket.conversation == id })
-        else { throw missing }
+        if try await ConversationRoutes.isKnown(found.item, to: request.principal, services) { return found }
+        guard try await services.admitsLookUp(of: found.item.view, by: request) else { throw missing }
         return found
     }
 }

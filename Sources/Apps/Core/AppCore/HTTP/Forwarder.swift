@@ -35,7 +35,7 @@ enum Forwarder {
         guard target.hasPrefix("/"), target.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else {
             throw Problem.malformed("The path and query must be percent-encoded ASCII.")
         }
-        let (client, limit) = try await client(for: call)
+        let (client, limit, user) = try await client(for: call)
         let hasTrace = Trace(traceparent: request.headers[.traceparent]) != nil
         let headers = request.headers
             .filter { requestHeaders.contains($0.name.canonicalName) && (hasTrace || $0.name != .traceparent) }
@@ -48,12 +48,27 @@ enum Forwarder {
         await prepareErasure(call)
         try await prepareRetention(call, body: body)
         let method = request.method == .head ? .get : request.method
-        let response = try await client.send(
-            method.rawValue, target, body: body.isEmpty ? nil : body, headers: headers, waitsWhenRateLimited: false)
+        func send(with client: TandemClient) async throws -> APIResponse {
+            try await client.send(
+                method.rawValue, target, body: body.isEmpty ? nil : body, headers: headers, waitsWhenRateLimited: false)
+        }
+        let response =
+            if method == .get, let user, let conversation = conversation(in: request.uri.path) {
+                try await call.services.reading(
+                    conversation, as: user, isRefusal: { [403, 404].contains($0.status) }, send)
+            } else {
+                try await send(with: client)
+            }
         if request.uri.path == TandemClient.basePath + "/organization" { call.services.organizationZone.invalidate() }
         return Response(
             status: .init(code: response.status), headers: fields(of: response),
             body: .init(byteBuffer: ByteBuffer(bytes: response.body)))
+    }
+
+    /// Returns the conversation or work item that a path is about.
+    private static func conversation(in path: String) -> String? {
+        let parts = path.dropFirst(TandemClient.basePath.count).split(separator: "/")
+        return parts.count > 1 && ["conversations", "workitems"].contains(parts[0]) ? String(parts[1]) : nil
     }
 
     /// Lets the features read a customer one last time, if the request is to erase it.
@@ -82,15 +97,16 @@ enum Forwarder {
     }
 
     /// The nodes decide about other tokens themselves, since they may trust keys that this server does not know.
-    private static func client(for call: Call) async throws -> (TandemClient, limit: Int) {
+    private static func client(for call: Call) async throws -> (TandemClient, limit: Int, signedIn: Principal?) {
         if hasLocalCredentials(call) {
             let user = try await call.principal()
             try call.applyRateLimit(for: user)
-            return (call.services.cluster.client(for: user), bodyLimit)
+            return (call.services.cluster.client(for: user), bodyLimit, user)
         }
         let user = try? await call.principal()
         try call.applyRateLimit(for: user)
-        return (call.services.cluster.client(token: call.bearerToken), user == nil ? unverifiedBodyLimit : bodyLimit)
+        let limit = user == nil ? unverifiedBodyLimit : bodyLimit
+        return (call.services.cluster.client(token: call.bearerToken), limit, nil)
     }
 
     /// Ends as soon as the client leaves, because an agent's event stream is its session.

@@ -69,7 +69,7 @@ enum OpenAPIDocument {
         case .permission(let permission):
             [
                 "security": user, "x-permission": .text(permission.id),
-                "x-roles": .list(permission.roles.map { .text($0.rawValue) }),
+                "x-roles": .list((permission.roles + permission.optionalRoles).map { .text($0.rawValue) }),
             ]
         }
     }

@@ -12,6 +12,20 @@ package protocol SessionAuthenticator: Sendable {
     func currentPrincipal(_ id: String) async throws -> Principal?
     /// Returns the enabled users who have a permission, by id.
     func users(with permission: Permission) async throws -> [Principal]
+    /// Returns the enabled users who match, have a permission and see a division, by name. Namesakes come together.
+    func users(
+        matching search: UserSearch, with permission: Permission, in division: String?
+    ) async throws -> [(user: Principal, username: String)]
+}
+
+/// Selects users by their names and usernames, in any letter case.
+package enum UserSearch: Sendable {
+    /// The most names that one search examines.
+    package static let nameLimit = 100
+
+    case containing(String)
+    /// The text has `@` followed by one of them.
+    case mentioned(in: String)
 }
 
 extension Services {

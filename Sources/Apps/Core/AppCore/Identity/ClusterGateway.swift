@@ -76,7 +76,7 @@ package struct ClusterGateway: Sendable {
         if let token = tokens.value(for: principal, now: now) { return token }
         let token = try key.sign(
             TokenClaims(
-                subject: principal.id, roles: principal.clusterRoles.map(\.rawValue), divisions: principal.divisions,
+                subject: principal.id, roles: principal.tokenRoles, divisions: principal.divisions,
                 expires: Instant(now + Self.tokenLifetime)))
         tokens.set(token, for: principal, now: now)
         return token

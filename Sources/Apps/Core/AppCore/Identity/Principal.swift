@@ -16,10 +16,16 @@ package struct Permission: Sendable {
     /// The built-in roles that have it.
     package let roles: [ClusterRole]
     package let extraRoles: [ExtraRole]
+    /// The built-in roles for which an administrator can switch it on and off.
+    package let optionalRoles: [ClusterRole]
     /// Whether the token of a desktop that is embedded in another site keeps it.
     package let isEmbeddable: Bool
 
-    package init(_ id: String, roles: [ClusterRole], extraRoles: [ExtraRole] = [], isEmbeddable: Bool = false) {
+    package init(
+        _ id: String, roles: [ClusterRole], extraRoles: [ExtraRole] = [], optionalRoles: [ClusterRole] = [],
+        isEmbeddable: Bool = false
+    ) {
+        self.optionalRoles = optionalRoles
         self.isEmbeddable = isEmbeddable
         self.id = id
         self.roles = roles
@@ -33,7 +39,15 @@ package struct Permission: Sendable {
     package static let readMetrics = Permission("metrics.read", roles: [.admin, .reporting])
     package static let exportCustomers = Permission("customers.export", roles: [.admin, .compliance])
     package static let manageBackups = Permission("backups.manage", roles: [.admin])
+    package static let readHistory = optionalForAgents("conversations.history")
+    package static let searchConversations = optionalForAgents("conversations.search")
+    package static let shareConversations = optionalForAgents("conversations.share")
+    package static let editCustomers = optionalForAgents("customers.edit")
     static let moveTestClock = Permission("testClock.move", roles: [.admin])
+
+    private static func optionalForAgents(_ id: String) -> Permission {
+        Permission(id, roles: [.admin, .supervisor], optionalRoles: [.agent], isEmbeddable: true)
+    }
 }
 
 /// A signed-in user, or the bearer of a token.
@@ -47,6 +61,8 @@ package struct Principal: Codable, Sendable, Hashable {
     package let permissions: [String]
     /// The token that the caller presented, if it did not sign in.
     var bearerToken: String?
+    /// The right by which an agent's token reads others' conversations. Only ``Services/reading(_:as:_:)`` sets it.
+    var lookUpRight: String?
 
     package init(id: String, name: String, clusterRoles: [ClusterRole], divisions: [String], permissions: [String]) {
         self.id = id
@@ -54,6 +70,12 @@ package struct Principal: Codable, Sendable, Hashable {
         self.clusterRoles = clusterRoles
         self.divisions = divisions
         self.permissions = permissions
+    }
+
+    /// The roles of the user's tokens, with the rights that the cluster adds to the role agent.
+    var tokenRoles: [String] {
+        let rights = [has(.editCustomers) ? "agent.customers" : nil, lookUpRight].compactMap(\.self)
+        return clusterRoles.map(\.rawValue) + (clusterRoles.contains(.agent) ? rights : [])
     }
 
     package var seesAllDivisions: Bool { clusterRoles.contains(.admin) || divisions.contains("*") }

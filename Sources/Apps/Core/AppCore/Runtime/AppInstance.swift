@@ -55,6 +55,7 @@ package struct AppInstance: Service {
             url: postgres?.url ?? settings.database.url ?? "", connections: settings.database.connections)
         let permissions =
             [.readAudit, .readMetrics, .exportCustomers, .manageBackups, .moveTestClock]
+            + [.readHistory, .searchConversations, .shareConversations, .editCustomers]
             + features.flatMap { $0.permissions }
         let services = try Services(
             settings, database: database, features: features, permissions: permissions, hasTestClock: hasTestClock,
