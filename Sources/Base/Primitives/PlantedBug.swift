@@ -27,6 +27,8 @@ public enum PlantedBug: String, Sendable, CaseIterable {
     case overCapacity
     /// Some announcements are lost before they get a number, so no gap reveals the loss.
     case loseAnnouncement
+    /// A customer's message does not end a snooze.
+    case snoozeIgnoresReply
 
     // The replicated log.
 

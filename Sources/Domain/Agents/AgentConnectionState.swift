@@ -44,6 +44,12 @@ extension AgentState {
 }
 
 extension AgentTurn {
+    /// Whether the agent is signed in with an open desktop. Off queue and without work, its connection state does not
+    /// show that.
+    var isAtDesk: Bool {
+        state.presence != .offline && (state.settings.managedBy != nil || soft.silentFrom ?? .zero > context.now)
+    }
+
     /// - Parameter session: nil for a heartbeat.
     mutating func here(_ session: UInt64?) {
         soft.recordSignOfLife(session, in: context)

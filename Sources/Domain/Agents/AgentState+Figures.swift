@@ -69,12 +69,13 @@ extension AgentState {
     }
 
     private mutating func handled(_ slot: AgentSlot, _ work: OfferedWork, at time: Instant) {
-        guard !work.isOwn else { return }
+        guard work.isTimed else { return }
         figures.count(work, at: time) { $0.handled(slot.times(at: time) ?? ContactTimes(talk: .zero)) }
     }
 }
 
 extension OfferedWork {
-    /// Whether a customer waited for this offer. Consults and work that the agent began or pulled do not count.
-    fileprivate var isCounted: Bool { role == .owner && !isOwn && !isPulled }
+    /// Whether a customer waited for this offer. Consults, follow-ups and work that the agent began or pulled do not
+    /// count.
+    fileprivate var isCounted: Bool { role == .owner && !isOwn && !isPulled && !isFollowUp }
 }

@@ -48,6 +48,14 @@ extension AgentTurn {
         }
     }
 
+    /// Ends a snoozed contact. Its wrap-up code is due only when the conversation is finished.
+    mutating func snoozed(_ ticket: Ticket, _ attempt: UInt32) {
+        connected(ticket, attempt)
+        guard let (slot, work) = state.slot(ticket, attempt: attempt) else { return }
+        reportTimes(slot, work)
+        log(.freed(ticket, attempt: attempt, .end, wrapUp: nil))
+    }
+
     /// Ends after-contact work that has timed out. If a code is still owed, the queue's default code is set.
     mutating func endWrapUp(_ work: OfferedWork) {
         defer { log(.wrapUpEnded(work.ticket, attempt: work.attempt)) }
@@ -87,7 +95,7 @@ extension AgentTurn {
     ///   - code: the wrap-up code. If the queue requires none, the conversation reports it instead.
     ///   - end: the end of the after-contact work; nil for now.
     mutating func reportTimes(_ slot: AgentSlot, _ work: OfferedWork, _ code: String? = nil, at end: Instant? = nil) {
-        guard !work.isOwn else { return }
+        guard work.isTimed else { return }
         let times = slot.times(at: end ?? context.now) ?? ContactTimes(talk: .zero)
         send(
             to: work.queue,

@@ -36,6 +36,7 @@ struct AgentTurn {
         case .free(let ticket, let attempt, let reason): free(ticket, attempt, reason)
         case .tookOver(let queue, let media, let alerted):
             log(.counted(queue, media, ContactCounts(answeredAfter: alerted, target: AgentFigures.promptness)))
+        case .snoozed(let ticket, let attempt): snoozed(ticket, attempt)
         case .over(let ticket): over(ticket)
         case .wrappedUp(let ticket, let attempt, let code): wrappedUp(ticket, attempt, code)
         case .handled(let ticket, let attempt, let handling): handled(ticket, attempt, handling)
@@ -132,6 +133,8 @@ struct AgentTurn {
         guard state.exists, !state.isFull, work.approach != .forced || state.connectionState == .connected else {
             return refuse(work)
         }
+        // No user has checked that the agent is present before a failed reply returns.
+        if work.isFollowUp, work.approach == .forced, !isAtDesk { return refuse(work) }
         // Starting work is a sign of life.
         if work.approach != .forced { here(AgentCommand.noSession) }
         if work.approach.ignoresCapacity || state.capacity.free(work.media, work.label) > 0 {

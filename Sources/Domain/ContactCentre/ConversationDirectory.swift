@@ -42,7 +42,7 @@ public struct ConversationDirectory: Sendable {
         return views.filter { $0.ended == nil && $0.work.lease != nil && $0.work.queue == queue }
     }
 
-    /// Returns open work items of a queue that are in a bin or paused. The queue has no ticket for them.
+    /// Returns the snoozed conversations of a queue, and its work items in a bin or paused. It has no ticket for them.
     func shelved(in queue: QueueID, limit: Int) async throws -> [ConversationView] {
         let views = try await list(matching: IndexQuery(.shelved, .queue(queue)), limit: limit, after: nil)
         return views.filter { $0.ended == nil && $0.work.queue == queue }

@@ -262,6 +262,8 @@ public struct ErasureDriver: Sendable {
         if let state = copy?.state, !state.isErased {
             let owner = state.work?.identification.customer
             guard owners.contains(owner) else { return true }
+            // No one is in a snoozed conversation, and it could delay the erasure by months.
+            if state.snoozeEnd != nil { _ = try await system.conversation(id).followUp(.dismiss, by: nil) }
             guard state.canErase else { return false }
             // Once it is erased, nothing connects its messages to these entities with this erasure.
             try await awaitMessages(to: state.carried.sorted())

@@ -41,7 +41,7 @@ public enum ConversationEvent: WireValue, Equatable {  // wire: since=23
     case identified(CustomerID)  // wire: tag=23
     /// The link to the customer and all personal data were erased.
     case erased  // wire: tag=24
-    /// The customer wrote again, which starts a new interaction from this request.
+    /// The customer wrote again or the centre reopened it, which starts a new interaction from this request.
     indirect case reopened(NewConversation)  // wire: tag=25
     /// The customer wrote while the conversation was ending. It reopens once it has ended.
     indirect case followed(NewConversation)  // wire: tag=26
@@ -65,7 +65,7 @@ public enum ConversationEvent: WireValue, Equatable {  // wire: since=23
     /// The message with this number goes to the customer.
     case deliveryPending(UInt64)  // wire: tag=38 since=24 0.as=varint
     indirect case deliveryReported(DeliveryReport)  // wire: tag=39 since=24
-    /// A work item has no ticket until it issues the next one, in this queue.
+    /// A work item or a snoozed conversation has no ticket until it issues the next one, in this queue.
     case shelved(QueueID)  // wire: tag=40 since=24
     case subjectSet(String)  // wire: tag=41 since=24
     case verificationSet(LinkVerification)  // wire: tag=42 since=25
@@ -73,4 +73,6 @@ public enum ConversationEvent: WireValue, Equatable {  // wire: since=23
     case protectionSet(Bool)  // wire: tag=44 since=25
     /// Follows `erased`, and stores its time.
     case erasureDated  // wire: tag=45 since=25
+    /// A snooze began, changed or ended.
+    case followUpSet(FollowUp)  // wire: tag=46 since=25
 }

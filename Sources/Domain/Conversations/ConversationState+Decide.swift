@@ -84,7 +84,10 @@ package struct ConversationTurn {
         case .view: return state.work.map { .view(ConversationView(state, work: $0)) } ?? .unknown
         case .useLease(let claim, let action): return useLease(claim, action)
         case .reportDelivery(let report): return reportDelivery(report)
-        case .due: expireLeaseIfDue()
+        case .followUp(let action, let agent): return followUp(action, by: agent)
+        case .due:
+            expireLeaseIfDue()
+            wakeIfDue()
         case .claimKey: break
         case .identify(let customer): return link(to: customer, isVerified: true)
         case .claim(let customer): return link(to: customer, isVerified: false)
@@ -118,59 +121,11 @@ package struct ConversationTurn {
         return .created(ConversationView(state, work: state.work ?? work), isNew: true)
     }
 
-    /// Queues the conversation again after a withdrawal, and cancels consults and invitations, whose owner has left.
-    private mutating func requeue() {
-        dismissAll(.callOff)
-        // The participants who were to take over are gone. Clear the agent targets, so that the ticket does not wait
-        // for them.
-        if state.pending?.kind == .transfer, state.pending?.destination == nil, let work = state.work,
-            work.routing != work.routing.served
-        {
-            log(.rerouted(work.routing.served))
-        }
-        issueTicket()
-    }
-
-    /// The tolerated difference between the clocks of two shards.
-    private static let clockDifference = TimeSpan.milliseconds(500)
-
-    /// Issues the next ticket, for the withdrawal's destination or else for the current queue.
-    ///
-    /// A typed work item is shelved instead, and then decides itself whether it needs a ticket.
-    mutating func issueTicket() {
-        guard state.id.isTypedWorkItem else { return enqueue(for: nil) }
-        log(.shelved(state.pending?.destination?.queue ?? state.currentQueue))
-    }
-
-    /// Sends the next ticket to its queue. With an assignment, the ticket closes unless that agent connects.
-    package mutating func enqueue(for assignment: Assignment?) {
-        guard let work = state.work else { return }
-        let destination = state.pending?.destination
-        let isFirst = state.ticketNumber == 0
-        log(.ticketIssued(state.lastTicket + 1, destination?.queue ?? work.queue))
-        var routing = work.routing
-        // A ticket that is passed on after closing time, or because of it, must not overflow for the same closing
-        // again. Allow for clock skew.
-        if !isFirst, let closing = routing.closing, closing <= context.now + Self.clockDifference {
-            routing.closing = nil
-        }
-        let keepsAge = isFirst ? work.callback?.due != nil : destination?.keepsAge ?? true
-        sendToQueue(
-            .enqueue(
-                Enqueue(
-                    ticket: state.ticket, media: work.media, label: work.label, routing: routing,
-                    waitingSince: keepsAge ? state.waitingSince : nil,
-                    exclusions: state.exclusions(at: context.now),
-                    assignment: assignment ?? (isFirst ? work.outboundBy.map { Assignment($0, .own) } : nil),
-                    number: state.isToBeCalled ? work.callback?.number : nil)))
-        notice("conversation.waiting", [.init("ticket", .number(Double(state.lastTicket)))] + state.noticeFields)
-    }
-
     private mutating func end(by agent: AgentID?, as reason: EndReason? = nil) -> ConversationReply {
         guard state.exists else { return .unknown }
         guard state.isOpen else { return .alreadyEnded }
-        if let agent, state.owner?.agent != agent { return .notOwner }
-        requestEnd(reason ?? (state.owner == nil ? .cancelled : .completed))
+        if let agent, (state.owner?.agent ?? state.work?.snooze?.agent) != agent { return .notOwner }
+        requestEnd(reason ?? (state.owner == nil ? state.followUpEnd ?? .cancelled : .completed))
         return .done
     }
 
@@ -179,7 +134,7 @@ package struct ConversationTurn {
         guard state.isOpen else { return .alreadyEnded }
         guard !state.isToBeCalled else { return .isCallback }
         guard state.owner == nil else { return .alreadyConnected }
-        requestEnd(.abandoned)
+        requestEnd(state.followUpEnd ?? .abandoned)
         return .done
     }
 
@@ -196,7 +151,7 @@ package struct ConversationTurn {
     mutating func withdraw(_ kind: WithdrawKind, to destination: Destination?) {
         log(.withdrawalAsked(kind, destination))
         sendToQueue(.withdraw(state.ticket, kind))
-        if kind != .move, let owner = state.owner {
+        if kind != .move, kind != .snooze, let owner = state.owner {
             outgoing.append(.logged(AgentCommand.over(state.ticket), to: owner.agent.key))
         }
     }
@@ -210,6 +165,7 @@ package struct ConversationTurn {
             changeFallback(change)
             return .done
         }
+        if state.work?.snooze != nil { return changeSnoozed(change) }
         let queue = change.queue.flatMap { $0 == state.currentQueue ? nil : $0 }
         let changesTarget = queue != nil || change.due != nil || change.agent != nil
         guard !changesTarget || !state.isLeaving else { return .leaving }
@@ -312,7 +268,7 @@ package struct ConversationTurn {
     ) {
         if let participant = state.participant(ticket) { return participantLeft(participant, attempts) }
         guard state.isLive(ticket) else { return }
-        let hasTalked = wasConnected && !state.isToBeCalled
+        let hasTalked = wasConnected && !state.isToBeCalled || state.followUpEnd == .completed
         log(.withdrawn(ticket, triedDirect: triedDirect, attempts: attempts))
         let isOutbound = state.work?.outboundBy != nil && ticket.number == 1
         let requestedEnd = state.requestedEnd ?? (isOutbound && !wasConnected ? .failed : nil)
@@ -326,6 +282,7 @@ package struct ConversationTurn {
     }
 
     mutating func close(as reason: EndReason) {
+        if let snooze = state.work?.snooze { publishEnd(of: snooze, cause: "ended") }
         log(.ended(reason))
         notice("conversation.ended", [.init("endReason", .text(reason.description))])
         if let next = state.next { reopen(with: next) }
@@ -372,28 +329,5 @@ package struct ConversationTurn {
     package mutating func notice(_ name: String, _ fields: [Notice.Pair]) {
         notices.append(
             Notice(name, of: state.id.entity, division: state.work?.division ?? "", at: context.now, fields))
-    }
-}
-
-extension ConversationState {
-    /// A conversation that reopened under a lease still has the number of its last, withdrawn ticket.
-    fileprivate func isLive(_ ticket: Ticket) -> Bool { ticket == self.ticket && hasTicket }
-
-    /// Returns the agents that the next queue must skip: those that are always excluded, and those that recently
-    /// declined, failed to connect or transferred it.
-    fileprivate func exclusions(at now: Instant) -> Exclusions {
-        var exclusions = Exclusions(never: work?.allExcluded ?? [])
-        for segment in segments where segment.role == .owner && segment.offered >= began {
-            let ended = segment.ended ?? segment.offered
-            if segment.refused { exclusions.refused(at: ended) }
-            let neverJoined = segment.state == .withdrawn && segment.connected != nil
-            if segment.state == .declined || neverJoined {
-                exclusions.exclude(segment.agent, until: ended + Exclusions.length)
-            }
-        }
-        for leaver in leavers { exclusions.exclude(leaver.agent, until: leaver.since + Exclusions.length) }
-        // An exclusion still applies at the instant at which it ends, as it does in the previous queue.
-        exclusions.end(at: now + .microseconds(-1))
-        return exclusions
     }
 }

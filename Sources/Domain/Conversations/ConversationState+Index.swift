@@ -7,8 +7,9 @@ extension IndexTerm {
     public static let workItem = IndexTerm("work item")
     /// Open, and started under a lease, which may have been released since.
     public static let startedLeased = IndexTerm("started leased")
-    /// An open work item without a ticket.
+    /// Open without a ticket: snoozed, or a work item in a bin or paused.
     public static let shelved = IndexTerm("shelved")
+    public static let snoozed = IndexTerm("snoozed")
     /// Open, with a callback.
     public static let openCallback = IndexTerm("open callback")
     /// Exempt from retention.
@@ -18,7 +19,8 @@ extension IndexTerm {
     public static func division(_ name: String) -> IndexTerm { IndexTerm("division", name) }
     public static func customer(_ id: CustomerID) -> IndexTerm { IndexTerm("customer", id.key) }
     public static func externalID(_ id: String) -> IndexTerm { IndexTerm("external id", id) }
-    /// The agent has a segment or started the conversation. Offers of the live ticket are known only to its queue.
+    /// The agent has a segment, started the conversation or has it snoozed. Offers of the live ticket are known only to
+    /// its queue.
     public static func agent(_ id: AgentID) -> IndexTerm { IndexTerm("agent", id.key) }
 }
 
@@ -44,10 +46,11 @@ extension ConversationState {
         if isOpen, work.callback != nil { terms.append(.openCallback) }
         if isOpen, work.lease != nil { terms.append(.startedLeased) }
         if isOpen, isShelved { terms.append(.shelved) }
+        if work.snooze != nil { terms.append(.snoozed) }
         if work.isProtected { terms.append(.protected) }
         if let customer = work.identification.customer { terms.append(.customer(customer)) }
         if let name = work.externalID { terms.append(.externalID(name)) }
-        let agents = segments.map(\.agent) + [owner?.agent, work.outboundBy].compactMap(\.self)
+        let agents = segments.map(\.agent) + [owner?.agent, work.outboundBy, work.snooze?.agent].compactMap(\.self)
         return terms + agents.map(IndexTerm.agent)
     }
 }

@@ -8,6 +8,9 @@ extension ConversationState {
             .init("queue", .text(currentQueue.key)), .init("mediaType", .text(work.media.description)),
         ]
         if work.isOutbound { fields.append(.init("direction", .text("outbound"))) }
+        if work.routing.isFollowUp, let cause = work.followUp?.cause {
+            fields.append(.init("followUp", .text(cause.rawValue)))
+        }
         if let line = work.routing.line { fields.append(.init("serviceLine", .text(line.id))) }
         // Erasure does not cover events, so publish only a value that cannot be an address or a number.
         if let channel = work.attributes.first(where: { $0.name == "channel" })?.value,

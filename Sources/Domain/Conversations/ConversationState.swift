@@ -3,8 +3,8 @@ public import Primitives
 /// The replicated state of a conversation (docs/design/offer-protocol.md, section 2).
 ///
 /// Invariants: ticket numbers only grow; at most one withdrawal is in flight; the next ticket is issued only after the
-/// last one is withdrawn; an ended conversation stays ended, unless its customer writes again in its thread. Only
-/// `apply` and decoding write the fields.
+/// last one is withdrawn; an ended conversation stays ended, unless its customer writes again in its thread or the
+/// centre reopens it. Only `apply` and decoding write the fields.
 public struct ConversationState: Entity, Equatable {
     public typealias Command = ConversationCommand
     public typealias Event = ConversationEvent
@@ -83,7 +83,7 @@ public struct ConversationState: Entity, Equatable {
     public var ticket: Ticket { Ticket(id, ticketNumber) }
     /// The agent who last talked with the customer.
     package var lastAgent: AgentID? {
-        let talked = segments.filter { $0.connected != nil && !$0.role.isSilent && $0.role != .consult }
+        let talked = segments.filter(\.hasServedCustomer)
         return talked.max { ($0.ended ?? .distantFuture) < ($1.ended ?? .distantFuture) }?.agent
     }
     public var isOpen: Bool { exists && ended == nil }
@@ -95,7 +95,7 @@ public struct ConversationState: Entity, Equatable {
     public var isDialing: Bool { owner != nil && isToBeCalled }
     /// Whether a withdrawal of the live ticket is in flight.
     public var isLeaving: Bool { pending != nil }
-    public func nextDue(soft: Soft) -> Instant? { leaseExpiry }
+    public func nextDue(soft: Soft) -> Instant? { leaseExpiry ?? snoozeEnd }
 
     public mutating func apply(_ event: ConversationEvent, at time: Instant) {
         switch event {
@@ -141,6 +141,9 @@ public struct ConversationState: Entity, Equatable {
             if ticketNumber == 0 { waitingSince = created }
             work?.isShelved = true
             arrive(in: queue, at: time)
+        case .followUpSet(let followUp):
+            work?.followUp = followUp
+            if let returned = followUp.returned { waitingSince = returned }
         case .subjectSet(let subject): work?.subject = subject
         case .connected(let ticket, let connection, let attempts):
             for attempt in attempts { finish(ticket, attempt) }
@@ -226,6 +229,7 @@ public struct ConversationState: Entity, Equatable {
         case .ended(let reason):
             pending = nil
             leavers = []
+            if work?.snooze != nil { work?.followUp = nil }
             ended = time
             endReason = reason
             endListening(at: time)

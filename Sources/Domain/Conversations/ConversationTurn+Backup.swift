@@ -13,8 +13,8 @@ extension ConversationTurn {
         for participant in state.participants { participantLeft(participant, []) }
         guard state.isOpen, let media = state.work?.media else { return .done }
         // The customer of a call or chat is no longer connected. Other work waits again, with its original waiting
-        // time.
-        let isInterrupted = media == .voice || media == .chat
+        // time. A snooze continues, and a chat that was followed up does not depend on its customer's connection.
+        let isInterrupted = media == .voice || media == .chat && state.work?.followUp == nil
         if state.isLeased {
             // The holder's own state need not match the backup, so the lease does not continue.
             if isInterrupted { endSelfService(as: .failed) } else { expireLease() }

@@ -11,6 +11,7 @@ extension ConversationTurn {
         // A customer who was called back, and waits again after a transfer, may request another callback.
         guard !state.isToBeCalled else { return .isCallback }
         guard state.owner == nil else { return .alreadyConnected }
+        guard state.followUpEnd == nil else { return .followUpRefused(.noCallback) }
         guard callback.due == nil || !state.isLeaving else { return .leaving }
         var routing = work.routing
         routing.priority = Int32(clamping: Int64(routing.priority) + Int64(boost))

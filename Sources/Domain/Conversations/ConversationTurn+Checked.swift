@@ -12,7 +12,7 @@ extension ConversationTurn {
             guard work.division.isEmpty || names.contains(work.division) else { return undecided }
         case .owner(let caller):
             guard state.owner?.agent == caller else {
-                return .undecided(awaitsOwner: state.isOpen && state.owner == nil)
+                return .undecided(awaitsOwner: state.hasTicket && state.owner == nil)
             }
             agent = caller
         }

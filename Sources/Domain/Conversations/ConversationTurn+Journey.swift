@@ -40,7 +40,8 @@ extension ConversationTurn {
         of event: ConversationEvent, _ work: NewConversation, since before: ConversationState
     ) -> [JourneyEvent] {
         switch event {
-        case .created, .reopened: return begun(work)
+        case .created: return begun(work)
+        case .reopened(let next): return begun(work, isByCentre: next.followUp != nil)
         case .identified: return begun(work) + missedSelfService + missed
         case .leaseGranted: return [selfServiceStart]
         case .leaseReleased(let outcome): return [selfServiceEnd(outcome, at: context.now)]
@@ -96,10 +97,10 @@ extension ConversationTurn {
         .ended(state.id, isAbandoned: reason == .abandoned, agent: state.lastAgent)
     }
 
-    private func begun(_ work: NewConversation) -> [JourneyEvent] {
+    private func begun(_ work: NewConversation, isByCentre: Bool = false) -> [JourneyEvent] {
         var start = journeyEvent(
             .customerStartEvent, at: state.began, ("mediaType", work.media.description),
-            ("direction", work.isOutbound ? "outbound" : "inbound"))
+            ("direction", work.isOutbound || isByCentre ? "outbound" : "inbound"))
         if work.isUnverified { start.markUnverified() }
         guard let agent = work.outboundBy else { return [start] }
         return [journeyEvent(.outboundInitEvent, at: state.began, ("agent", agent.key)), start]

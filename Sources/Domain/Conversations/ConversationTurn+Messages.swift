@@ -20,6 +20,7 @@ extension ConversationTurn {
             "conversation.messagePosted",
             [.init("number", .number(Double(message.number))), .init("from", .text(content.sender.name))]
                 + (content.sender.agent.map { [.init("agent", .text($0.key))] } ?? []))
+        if content.sender == .customer, context.planted != .snoozeIgnoresReply { wake(.reply) }
         return .posted(message.number, at: message.time)
     }
 

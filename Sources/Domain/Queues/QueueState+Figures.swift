@@ -93,6 +93,6 @@ extension QueueState {
 }
 
 extension QueuedTicket {
-    /// Whether the ticket represents a customer who waits, or waited, in the waiting list.
-    var isCounted: Bool { role == .owner && assignment == nil }
+    /// Whether the ticket represents a new contact that waits, or waited, in the waiting list.
+    var isCounted: Bool { role == .owner && assignment == nil && !isFollowUp }
 }

@@ -20,8 +20,8 @@ extension QueueTurn {
         send(to: attempt.agent, .connected(ticket, attempt: attempt.number))
         var connection = Connection(
             agent: attempt.agent, attempt: attempt.number, offered: attempt.offered,
-            owesCode: state.settings.offers.afterContactWork.owesCode, isOwn: attempt.approach == .own,
-            receipt: attempt.receipt)
+            owesCode: state.settings.offers.afterContactWork.owesCode,
+            isOwn: attempt.approach == .own && state.tickets[ticket]?.isFollowUp != true, receipt: attempt.receipt)
         connection.isParked = parked
         send(to: ticket.conversation, .connected(ticket, connection, attempts: attempts))
         publish("queue.connected", ticket, agent: attempt.agent, attempt: attempt.number, approach: attempt.approach)

@@ -223,6 +223,7 @@ extension QueueTurn {
             declineAction: declineAction(queued), onAgentLost: state.settings.offers.onAgentLost)
         work.isPulled = queued.assignment != nil && queued.ticket.conversation.isTypedWorkItem
         work.isSubscribed = queued.isSubscribed(by: agent)
+        work.isFollowUp = queued.isFollowUp
         return work
     }
 

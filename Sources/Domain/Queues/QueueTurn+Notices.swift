@@ -28,7 +28,7 @@ extension QueueTurn {
         guard context.publishesEvents, let queued = state.tickets[ticket] else { return }
         var fields = Self.fields(queued.rankedMedia, queued.routing.skills.map(\.skill))
         if !queued.isCounted {
-            let direct = ticket.conversation.isTypedWorkItem ? "pulled" : "outbound"
+            let direct = queued.isFollowUp ? "followUp" : ticket.conversation.isTypedWorkItem ? "pulled" : "outbound"
             fields.append(.init("role", .text(queued.role == .owner ? direct : queued.role.rawValue)))
         }
         if let target = state.settings.answerTime(of: queued.rankedMedia) {

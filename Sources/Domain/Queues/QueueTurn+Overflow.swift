@@ -159,9 +159,10 @@ extension Overflow {
 }
 
 extension QueuedTicket {
-    /// A callback or a work item with a worktype can move to another queue, but an overflow never ends it.
+    /// A callback or a work item with a worktype can move to another queue, but an overflow never ends it. A follow-up
+    /// always stays.
     func mayFlowOut(by overflow: Overflow) -> Bool {
-        let isKept = !overflow.isMove && (media == .callback || ticket.conversation.isTypedWorkItem)
+        let isKept = isFollowUp || !overflow.isMove && (media == .callback || ticket.conversation.isTypedWorkItem)
         return isInLine && role == .owner && progress.stage != .leaving && !isKept && !awaitsOpening
     }
 

@@ -133,9 +133,9 @@ struct QueueTurn {
             switch kind {
             case .abandon: .abandoned
             case .transfer: .transferred
-            case .end, .move, .callOff: .over
+            case .end, .move, .callOff, .snooze: .over
             }
-        close(queued, closing, isCalledOff: kind == .callOff)
+        close(queued, closing, by: kind)
     }
 
     /// Changes a ticket's routing request. A ticket that is with an agent uses the new request if it returns.
@@ -178,11 +178,14 @@ struct QueueTurn {
 
     /// Closes the ticket, frees the agent's slot and notifies the conversation.
     mutating func close(
-        _ queued: QueuedTicket, _ closing: QueueEvent.Closing = .over, lost: Bool = false, isCalledOff: Bool = false,
+        _ queued: QueuedTicket, _ closing: QueueEvent.Closing = .over, lost: Bool = false, by kind: WithdrawKind? = nil,
         notifiesConversation: Bool = true
     ) {
         let wasConnected = queued.isConnected
-        if let attempt = queued.attempt {
+        let isCalledOff = kind == .callOff
+        if let attempt = queued.attempt, wasConnected, kind == .snooze {
+            send(to: attempt.agent, .snoozed(queued.ticket, attempt: attempt.number))
+        } else if let attempt = queued.attempt {
             // A lost conversation cannot accept a wrap-up code, so no after-contact work is due.
             send(
                 to: attempt.agent,
@@ -192,7 +195,7 @@ struct QueueTurn {
         log(.closed(queued.ticket, closing))
         publishClosed(queued, closing)
         guard notifiesConversation else { return }
-        if wasConnected, isCalledOff, let attempt = queued.attempt {
+        if wasConnected, isCalledOff || kind == .snooze, let attempt = queued.attempt {
             // The agent gets no after-contact work, so its segment must not wait for a code.
             send(to: queued.ticket.conversation, .wrapUpTimedOut(queued.ticket, attempt: attempt.number, code: nil))
         }

@@ -59,7 +59,8 @@ extension QueuedTicket {
         case .lastAgent:
             progress.since
                 + (rules.lastAgent ?? (routing.targets.subscriber == nil ? .zero : TargetedAgents.subscriberWait))
-        case .direct: progress.since + (routing.targets.patience ?? rules.direct.wait)
+        case .direct:
+            progress.since + (routing.targets.patience ?? (isFollowUp ? rules.direct.followUpWait : rules.direct.wait))
         case .preferred: rules.preferred.rules.reduce(progress.since) { $0 + $1.wait }
         case .own, .leaving: nil
         }
@@ -67,6 +68,9 @@ extension QueuedTicket {
 
     /// Whether the ticket waits for its direct agent even while that agent is away.
     var waitsWhileAway: Bool { progress.stage == .direct && routing.targets.patience != nil }
+
+    /// A participant's ticket copies its conversation's routing request, but is no follow-up itself.
+    var isFollowUp: Bool { role == .owner && routing.isFollowUp }
 
     /// Whether an offer that this agent declines or misses is parked with the agent.
     func isSubscribed(by agent: AgentID) -> Bool { role == .owner && routing.targets.subscriber == agent }

@@ -14,6 +14,7 @@ extension RuleReading {
         let stages = value["stages"]
         rules.lastAgent = stages?["lastAgent"].map { $0["waitSeconds"].flatMap(span) ?? .seconds(30) }
         if let wait = stages?["direct"]?["waitSeconds"].flatMap(span) { rules.direct.wait = wait }
+        if let wait = stages?["direct"]?["followUpWaitSeconds"].flatMap(span) { rules.direct.followUpWait = wait }
         rules.direct.backupQueue = stages?["direct"]?["backupQueue"]?.text.map { QueueID($0) }
         rules.preferred = preferred(stages?["preferred"], note)
         rules.method = method(value, note)

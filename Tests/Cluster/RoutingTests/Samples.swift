@@ -225,7 +225,7 @@ enum Samples {
         .gone(reservation: 4, queue: sales, next: nil), .connected(ticket, attempt: 3),
         .free(ticket, attempt: 3, .rona), .free(ticket, attempt: 3, .failed),
         .free(ticket, attempt: 3, .notReached), .here(session: 7), .left(session: 7),
-        .heartbeat,
+        .heartbeat, .snoozed(ticket, attempt: 3),
         .over(ticket), .wrappedUp(ticket, attempt: 3, code: "sold"), .handled(ticket, attempt: 3, .parked),
         .bids([bid]),
         .bids([bid, bid]), .announce(sales),
@@ -270,6 +270,7 @@ enum Samples {
     }
     static let conversationCommands =
         releasedConversationCommands + channelCommands + linkCommands + protectionCommands + checkedCommands
+        + followUpCommands
     private static let releasedConversationCommands: [ConversationCommand] = [
         .follow(inThread, within: .seconds(9)),
         .connected(ticket, connection, attempts: []),
@@ -298,6 +299,7 @@ enum Samples {
     ]
     static let conversationEvents: [ConversationEvent] =
         releasedConversationEvents + channelEvents + [.shelved(sales), .subjectSet("s")] + linkEvents + privacyEvents
+        + followUpEvents
     private static let releasedConversationEvents: [ConversationEvent] = [
         .reopened(inThread), .followed(inThread), .restored([4]), .added(ConversationID("c2")),
         .reasonGiven(Attribute("r-1", "stuck")), .transferredOut("+4930123456"),
@@ -325,7 +327,7 @@ enum Samples {
             .notConnected, .leaving, .agentOffQueue, .handledOtherwise(.held), .consulting, .notConsulting, .isCallback,
             .dialing, .notDialing, .crowded, .located(ticket, sales), .copy([4]), .mediumOpen, .referred(nil),
             .referred(ConversationID("c2")), .posted(2, at: time), .notWritten, .leased, .leaseLost(.expired),
-            .delivery(.read), .undecided(awaitsOwner: true), .ending(ticket: 1, at: time),
+            .delivery(.read), .undecided(awaitsOwner: true), .ending(ticket: 1, at: time), .followUpRefused(.notYours),
         ]
         if let view = bench.view {
             replies += [.created(view, isNew: true), .created(view, isNew: false), .view(view)]

@@ -53,10 +53,11 @@ package struct ChannelConversation: Sendable {
         try await SendJob.wake(thread.id, services, in: transaction)
     }
 
-    /// Brings the thread back to an agent if its conversation has ended. Returns the conversation that is now open.
+    /// Brings the thread back to an agent if its conversation has ended or is snoozed. Returns the open conversation.
     @discardableResult
     package func reopen(for agent: String, _ context: ChannelContext) async throws -> String {
         let current = try await context.cluster.conversation(thread.conversation ?? id)
+        if current.stateValue == .snoozed { try await context.cluster.wakeConversation(current.id) }
         guard current.state == "ended" else { return current.id }
         var request = thread.conversationRequest(context)
         request.queue = current.queue

@@ -160,10 +160,11 @@ package enum Channels: ServiceLineSource {
             ReceiveJob(directory: directory, flows: FlowChannel(services)).kind, PollJob(directory: directory).kind,
             OpeningJob(directory: directory).kind, SendJob(directory: directory).kind,
             ReceiptJob(services: services).kind, OptOutCopies(services: services).job,
-            OptOutRepair(directory: directory).kind,
+            OptOutRepair(directory: directory).kind, FailedReplyJob(directory: directory).kind,
         ]
         registry.feedConsumers.append(OptOutRepair(directory: directory))
         registry.feedConsumers.append(SendConsumer(services: services))
+        registry.feedConsumers.append(FailedReplyConsumer(services: services))
         let monitor = BacklogMonitor(directory: directory)
         registry.backgroundTasks.append(monitor.run)
         services.metrics.register(monitor.metrics)

@@ -137,8 +137,11 @@ struct TabConnection {
         guard agent.refresh(request), agentSubscriptions.isEmpty, user.isDesktopAgent else { return }
         agentSubscriptions = [
             // Work can be assigned without an offer, and then the agent's own stream may have no event.
-            services.hub.subscribe(to: Hub.topic(agent: user.id)) { [agent] update in
-                if case .event(let event) = update, !event.concernsMessage { agent.didChange() }
+            services.hub.subscribe(to: Hub.topic(agent: user.id)) { [agent, socket] update in
+                guard case .event(let event) = update, !event.concernsMessage else { return }
+                agent.didChange()
+                // The tab does not watch snoozed conversations, but lists them.
+                if [.conversationSnoozed, .conversationSnoozeEnded].contains(event.typeValue) { socket.send(event) }
             },
             services.activity.watchQueues(of: user.id, onSettings: { [agent] in agent.didChangeInBackground() }) {
                 [socket] queues in

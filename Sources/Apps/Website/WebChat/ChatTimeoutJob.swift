@@ -17,7 +17,9 @@ struct ChatTimeoutJob: Sendable {
 
     private func check(session id: String) async throws -> JobKind.Outcome {
         guard let session = try await sessions.find(id), let last = session.conversations.last,
-            let conversation = try await thread.cluster.conversationIfPresent(last), conversation.endedAt == nil
+            let conversation = try await thread.cluster.conversationIfPresent(last), conversation.endedAt == nil,
+            // A follow-up does not depend on the visitor's presence, so only an agent or the visitor ends it.
+            conversation.followUp == nil
         else { return .done }
         guard let deployment = try await deployments.document(session.deployment) else {
             try await thread.close(last, saying: "This chat is no longer available.")

@@ -131,7 +131,7 @@ struct VisitorThread: Sendable {
         case "ended": .ended
         case "connected": .connected
         case "selfService": .selfService
-        case "held", "parked": .held
+        case "held", "parked", "snoozed": .held
         default: .waiting
         }
     }

@@ -32,7 +32,8 @@ public struct Conversation: Decodable, Sendable {
     /// `inbound` or `outbound`.
     public let direction: String
     public let queue: String
-    /// `new`, `selfService`, `scheduled`, `waiting`, `alerting`, `dialing`, `connected`, `held`, `parked` or `ended`.
+    /// `new`, `selfService`, `scheduled`, `waiting`, `alerting`, `dialing`, `connected`, `held`, `parked`,
+    /// `snoozed` or `ended`.
     public let state: String
     public let endReason: String?
     public let createdAt: Date
@@ -66,6 +67,7 @@ public struct Conversation: Decodable, Sendable {
     public let callback: Callback?
     /// The outside number that the conversation was transferred to.
     public let transferredTo: String?
+    public let followUp: FollowUp?
     private let identification: String?
 
     public var stateValue: ConversationState { ConversationState(rawValue: state) }

@@ -9,6 +9,7 @@ public struct ConversationState: RawRepresentable, Codable, Hashable, Sendable {
     public static let connected = Self(rawValue: "connected")
     public static let held = Self(rawValue: "held")
     public static let parked = Self(rawValue: "parked")
+    public static let snoozed = Self(rawValue: "snoozed")
     public static let ended = Self(rawValue: "ended")
 
     public let rawValue: String

@@ -36,6 +36,8 @@ public struct EventType: RawRepresentable, Codable, Hashable, Sendable {
     public static let conversationParked = Self(rawValue: "com.tandem.conversation.parked.v1")
     public static let conversationReopened = Self(rawValue: "com.tandem.conversation.reopened.v1")
     public static let conversationResumed = Self(rawValue: "com.tandem.conversation.resumed.v1")
+    public static let conversationSnoozeEnded = Self(rawValue: "com.tandem.conversation.snoozeEnded.v1")
+    public static let conversationSnoozed = Self(rawValue: "com.tandem.conversation.snoozed.v1")
     public static let conversationTransferred = Self(rawValue: "com.tandem.conversation.transferred.v1")
     public static let conversationWaiting = Self(rawValue: "com.tandem.conversation.waiting.v1")
     public static let conversationWrappedUp = Self(rawValue: "com.tandem.conversation.wrappedUp.v1")

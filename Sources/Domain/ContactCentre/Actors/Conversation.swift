@@ -156,6 +156,11 @@ public distributed actor Conversation: EntityActor {
         try await send(.giveReason(Attribute(name, text))) == .done
     }
 
+    /// Snoozes, wakes or reopens the conversation.
+    public distributed func followUp(_ action: FollowUpAction, by agent: AgentID?) async throws -> ConversationReply {
+        try await send(.followUp(action, by: agent))
+    }
+
     // MARK: Ending
 
     /// Ends the conversation. The view shows the end once the queue has withdrawn the ticket.

@@ -125,7 +125,7 @@ public struct QueueDrain: Sendable {
         if count > 0 { throw Leftovers(count: count, obstacles: obstacles, isTimedOut: context.realNow >= deadline) }
     }
 
-    /// Moves the conversations in self-service and the work items without a ticket. Returns how many of them remain.
+    /// Moves the work that has no ticket: in self-service, snoozed or shelved. Returns how many of them remain.
     private func moveFallbacks(
         until deadline: Instant, _ obstacles: inout [ConversationID: Obstacle]
     ) async throws -> Int {
@@ -173,7 +173,8 @@ public struct QueueDrain: Sendable {
     private func admit(_ view: ConversationView) async throws -> Obstacle? {
         guard view.owner == nil else { return .withAgent }
         guard settings.takes(view.work.media) else { return .mediumNotTaken(view.work.media) }
-        if let outlet, !view.id.isTypedWorkItem { return .overflow(of: outlet) }
+        let mayOverflow = !view.id.isTypedWorkItem && !view.isSnoozed && !view.work.routing.isFollowUp
+        if let outlet, mayOverflow { return .overflow(of: outlet) }
         guard view.isToBeCalled, let number = view.work.callback?.number else { return nil }
         guard settings.callback.allows(number) else { return .numberNotAllowed }
         return try await system.queue(target).claim(number: number, for: view.id).map { .numberTaken(by: $0) }

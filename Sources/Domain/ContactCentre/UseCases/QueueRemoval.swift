@@ -11,7 +11,7 @@ public enum QueueRemoval {
         case agentsBusy
         /// A conversation in self-service would enter the queue if its lease expired.
         case fallback(of: ConversationID)
-        /// A work item that is in a bin or paused needs the queue for its next ticket.
+        /// A snoozed conversation, or a work item in a bin or paused, needs the queue for its next ticket.
         case shelved(ConversationID)
     }
 

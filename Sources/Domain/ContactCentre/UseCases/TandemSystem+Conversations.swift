@@ -17,6 +17,7 @@ extension ConversationView {
     public func state(with ticket: QueuedTicketView?) -> String {
         if ended != nil { return "ended" }
         if work.isLeased { return "selfService" }
+        if isSnoozed { return "snoozed" }
         if owner != nil, isToBeCalled { return "dialing" }
         if owner != nil { return handling == .active ? "connected" : handling.rawValue }
         switch ticket?.state {

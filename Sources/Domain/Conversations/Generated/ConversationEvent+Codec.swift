@@ -158,6 +158,10 @@ extension ConversationEvent {
         case .erasureDated:
             writer.require(.v25)
             writer.write(45 as UInt8)
+        case .followUpSet(let value0):
+            writer.require(.v25)
+            writer.write(46 as UInt8)
+            value0.encode(into: &writer)
         }
     }
 
@@ -218,6 +222,7 @@ extension ConversationEvent {
         case 43: self = .unlinked(dropping: try reader.readList(limit: NewConversation.attributeLimit))
         case 44: self = .protectionSet(try reader.readFlag())
         case 45: self = .erasureDated
+        case 46: self = .followUpSet(try reader.read())
         case let tag: throw .unknownTag("conversation event", Int(tag))
         }
     }

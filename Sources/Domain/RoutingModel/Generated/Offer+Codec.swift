@@ -14,6 +14,7 @@ extension OfferedWork {
         var added = AddedFields()
         if self.isPulled != false { added.insert(0) }
         if self.isSubscribed != false { added.insert(1) }
+        if self.isFollowUp != false { added.insert(2) }
         added.write(.beforeField, into: &writer)
         writer.write(self.label)
         writer.write(self.customer)
@@ -35,6 +36,10 @@ extension OfferedWork {
         if added.contains(1) {
             writer.require(.v24)
             writer.write(self.isSubscribed)
+        }
+        if added.contains(2) {
+            writer.require(.v25)
+            writer.write(self.isFollowUp)
         }
     }
 
@@ -61,6 +66,7 @@ extension OfferedWork {
         self.onAgentLost = try reader.read()
         self.isPulled = added.take(0) ? try reader.readFlag() : false
         self.isSubscribed = added.take(1) ? try reader.readFlag() : false
+        self.isFollowUp = added.take(2) ? try reader.readFlag() : false
         try added.finish("added field of offered work")
     }
 }

@@ -11,6 +11,7 @@ extension RoutingRequest {
         if self.opening != nil { added.insert(1) }
         if !self.decisions.isEmpty { added.insert(2) }
         if self.recall != nil { added.insert(3) }
+        if self.isFollowUp != false { added.insert(4) }
         added.write(.beforeField, into: &writer)
         writer.write(self.skills)
         SignedSpan.write(self.ageOffset, into: &writer)
@@ -35,6 +36,10 @@ extension RoutingRequest {
             writer.require(.v24)
             writer.write(self.recall)
         }
+        if added.contains(4) {
+            writer.require(.v25)
+            writer.write(self.isFollowUp)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -51,6 +56,7 @@ extension RoutingRequest {
         self.opening = added.take(1) ? try reader.readOptional() : nil
         self.decisions = added.take(2) ? try reader.readList(limit: TableDecision.limit) : []
         self.recall = added.take(3) ? try reader.readOptional() : nil
+        self.isFollowUp = added.take(4) ? try reader.readFlag() : false
         try added.finish("added field of routing request")
     }
 }

@@ -81,12 +81,22 @@ extension RoutingRules {
 extension DirectStage {
     public func encode(into writer: inout ByteWriter) {
         writer.write(self.wait.microseconds)
+        var added = AddedFields()
+        if self.followUpWait != TimeSpan.seconds(600) { added.insert(0) }
+        added.write(.beforeField, into: &writer)
         writer.write(self.backupQueue)
+        if added.contains(0) {
+            writer.require(.v25)
+            writer.write(self.followUpWait.microseconds)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
         self.wait = TimeSpan(microseconds: try reader.read(Int64.self))
+        var added = try AddedFields(.beforeField, from: &reader)
         self.backupQueue = try reader.readOptional()
+        self.followUpWait = added.take(0) ? TimeSpan(microseconds: try reader.read(Int64.self)) : TimeSpan.seconds(600)
+        try added.finish("added field of direct stage")
     }
 }
 

@@ -49,6 +49,8 @@ public struct DirectStage: Sendable, Equatable, WireValue {  // wire: since=23
     public var wait = TimeSpan.seconds(60)
     /// Where the interaction goes after the wait; nil keeps it in this queue.
     public var backupQueue: QueueID?
+    /// Replaces ``wait`` for a follow-up, whose owner may first have to finish another mail.
+    public var followUpWait = TimeSpan.seconds(600)  // wire: since=25
 
     public init() {}
 }

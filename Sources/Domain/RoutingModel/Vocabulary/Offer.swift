@@ -33,6 +33,8 @@ public struct OfferedWork: Sendable, Equatable, WireValue {  // wire: since=23
     public var isPulled = false  // wire: since=24
     /// Whether the agent is the ``TargetedAgents/subscriber``.
     public var isSubscribed = false  // wire: since=24
+    /// See ``RoutingRequest/isFollowUp``.
+    public var isFollowUp = false  // wire: since=25
 
     public init(
         ticket: Ticket, queue: QueueID, attempt: UInt32, rank: Rank, nonce: UInt64, media: MediaType,
@@ -67,6 +69,8 @@ public struct OfferedWork: Sendable, Equatable, WireValue {  // wire: since=23
 
     /// Whether the agent began the interaction.
     public var isOwn: Bool { approach == .own }
+    /// Whether the statistics include its handling times.
+    package var isTimed: Bool { !isOwn || isFollowUp }
 
     public var offer: OfferID { OfferID(queue: queue, ticket: ticket, attempt: attempt, nonce: nonce) }
 }

@@ -24,6 +24,8 @@ public struct RoutingRequest: Sendable, Equatable, WireValue {  // wire: since=2
     public var decisions: [TableDecision] = []  // wire: since=24 limit=TableDecision.limit
     /// Set while a work item has an escalation due.
     public var recall: Recall?  // wire: since=24
+    /// It returns from a snooze or was reopened by the centre. It is no new contact, and never overflows.
+    public var isFollowUp = false  // wire: since=25
 
     /// The queue's action as soon as the ticket is waiting: at once, or when its offer ends unaccepted.
     public enum Recall: UInt8, Sendable, WireValue {  // wire: since=24
@@ -55,6 +57,7 @@ public struct RoutingRequest: Sendable, Equatable, WireValue {  // wire: since=2
         copy.targets.preferred = []
         copy.opening = nil
         copy.targets.subscriber = nil
+        copy.isFollowUp = false
         return copy
     }
 

@@ -10,6 +10,8 @@ public enum AgentCommand: EntityCommand, Equatable {  // wire: since=23
     case free(Ticket, attempt: UInt32, FreeReason)  // wire: tag=5
     /// The agent took part in a contact and is now its owner. `alerted` is the time for which the offer rang.
     case tookOver(QueueID, MediaType, alerted: TimeSpan)  // wire: tag=26 since=24
+    /// The conversation was snoozed, so the contact ends without after-contact work.
+    case snoozed(Ticket, attempt: UInt32)  // wire: tag=28 since=25
     // From the conversation, logged.
     case over(Ticket)  // wire: tag=6
     case wrappedUp(Ticket, attempt: UInt32, code: String)  // wire: tag=7

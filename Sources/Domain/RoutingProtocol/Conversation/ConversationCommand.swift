@@ -83,6 +83,8 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     case protect(Bool)  // wire: tag=44 since=25
     /// Performs the request if the right covers it, and otherwise replies `undecided`.
     indirect case checked(CheckedRequest, CallerRight)  // wire: tag=45 since=25
+    /// Snoozes, wakes or reopens the conversation. `by` is nil if the caller may act for any agent.
+    case followUp(FollowUpAction, by: AgentID?)  // wire: tag=46 since=25
     // Queries.
     case view  // wire: tag=9
     /// Returns the whole state, for a backup.
@@ -136,7 +138,7 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
     public var partOf: ConversationID?
     /// The lease under which the interaction started. It stays here after its release.
     public var lease: Lease?  // wire: since=24
-    /// It has no ticket, because it is a work item in a bin or paused.
+    /// It has no ticket, because it is snoozed, or is a work item in a bin or paused.
     public package(set) var isShelved = false  // wire: since=24
     /// A program has contacted the customer, such as a dialer. It is outbound, but is routed like inbound work.
     public var isAutomated = false  // wire: since=24
@@ -148,6 +150,7 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
     public var moreExcluded: [AgentID] = []  // wire: since=25 limit=Self.allExcludedLimit
     /// Nil also if the conversation was erased before format 25.
     public package(set) var erasedAt: Instant?  // wire: since=25
+    public package(set) var followUp: FollowUp?  // wire: since=25
 
     /// The agents who are never offered the conversation.
     public var allExcluded: [AgentID] { excluded + moreExcluded }
@@ -319,6 +322,7 @@ public enum ConversationReply: EntityMessage, Equatable {  // wire: since=23
     case undecided(awaitsOwner: Bool)  // wire: tag=28 since=25
     /// A checked request has asked, at this time, for the end of the interaction that has this ticket.
     case ending(ticket: UInt32, at: Instant)  // wire: tag=29 since=25
+    case followUpRefused(FollowUpRefusal)  // wire: tag=30 since=25
 
     public var isTransient: Bool {
         if case .undecided = self { true } else { false }

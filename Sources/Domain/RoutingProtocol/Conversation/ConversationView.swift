@@ -37,8 +37,9 @@ public struct ConversationView: Sendable, Equatable, WireValue {  // wire: since
     /// Nil without a consult; true once the consulted agent is connected.
     public var consultTalks: Bool? { participants.first { $0.role == .consult }.map(\.talks) }
 
-    /// An open work item without a ticket.
+    /// Whether it is open without a ticket: snoozed, or a work item in a bin or paused.
     public var isShelved: Bool { work.isShelved && ended == nil }
+    public var isSnoozed: Bool { isShelved && work.snooze != nil }
 
     /// Whether it is a callback that has not reached the customer yet.
     public var isToBeCalled: Bool { work.callback.map { !$0.isReached } ?? false }

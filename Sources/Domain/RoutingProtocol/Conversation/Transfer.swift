@@ -32,6 +32,7 @@ public struct Transfer: Sendable, Equatable, WireValue {
         var routing = ConversationChange(priority: priority, skills: skills).applied(to: routing)
         routing.targets = TargetedAgents()
         routing.decisions = []
+        routing.isFollowUp = false
         if case .agent(let agent, _) = target { routing.targets.direct = agent }
         return routing
     }

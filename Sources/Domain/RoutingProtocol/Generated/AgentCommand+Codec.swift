@@ -33,6 +33,11 @@ extension AgentCommand {
             value0.encode(into: &writer)
             value1.encode(into: &writer)
             writer.write(value2.microseconds)
+        case .snoozed(let value0, let value1):
+            writer.require(.v25)
+            writer.write(28 as UInt8)
+            value0.encode(into: &writer)
+            writer.write(value1)
         case .over(let value0):
             writer.write(6 as UInt8)
             value0.encode(into: &writer)
@@ -119,6 +124,7 @@ extension AgentCommand {
                 try reader.read(),
                 try reader.read(),
                 alerted: TimeSpan(microseconds: try reader.read(Int64.self)))
+        case 28: self = .snoozed(try reader.read(), attempt: try reader.read(UInt32.self))
         case 6: self = .over(try reader.read())
         case 7:
             self = .wrappedUp(

@@ -155,6 +155,11 @@ extension ConversationCommand {
             writer.write(45 as UInt8)
             value0.encode(into: &writer)
             value1.encode(into: &writer)
+        case .followUp(let value0, let value1):
+            writer.require(.v25)
+            writer.write(46 as UInt8)
+            value0.encode(into: &writer)
+            writer.write(value1)
         case .view: writer.write(9 as UInt8)
         case .copy: writer.write(31 as UInt8)
         case .restore(let value0):
@@ -237,6 +242,7 @@ extension ConversationCommand {
         case 41: self = .reportDelivery(try reader.read())
         case 44: self = .protect(try reader.readFlag())
         case 45: self = .checked(try reader.read(), try reader.read())
+        case 46: self = .followUp(try reader.read(), by: try reader.readOptional())
         case 9: self = .view
         case 31: self = .copy
         case 32: self = .restore(try reader.readBytes())
@@ -259,6 +265,7 @@ extension NewConversation {
         if self.isProtected != false { added.insert(4) }
         if !self.moreExcluded.isEmpty { added.insert(5) }
         if self.erasedAt != nil { added.insert(6) }
+        if self.followUp != nil { added.insert(7) }
         added.write(.beforeField, into: &writer)
         writer.write(self.division)
         self.media.encode(into: &writer)
@@ -303,6 +310,10 @@ extension NewConversation {
             writer.require(.v25)
             writer.write(self.erasedAt)
         }
+        if added.contains(7) {
+            writer.require(.v25)
+            writer.write(self.followUp)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -330,6 +341,7 @@ extension NewConversation {
         self.isProtected = added.take(4) ? try reader.readFlag() : false
         self.moreExcluded = added.take(5) ? try reader.readList(limit: Self.allExcludedLimit) : []
         self.erasedAt = added.take(6) ? try reader.readOptional() : nil
+        self.followUp = added.take(7) ? try reader.readOptional() : nil
         try added.finish("added field of new conversation")
     }
 }
@@ -441,6 +453,10 @@ extension ConversationReply {
             writer.write(29 as UInt8)
             writer.write(value0)
             writer.write(value1)
+        case .followUpRefused(let value0):
+            writer.require(.v25)
+            writer.write(30 as UInt8)
+            value0.encode(into: &writer)
         }
     }
 
@@ -476,6 +492,7 @@ extension ConversationReply {
         case 27: self = .delivery(try reader.readOptional())
         case 28: self = .undecided(awaitsOwner: try reader.readFlag())
         case 29: self = .ending(ticket: try reader.read(UInt32.self), at: try reader.readInstant())
+        case 30: self = .followUpRefused(try reader.read())
         case let tag: throw .unknownTag("conversation reply", Int(tag))
         }
     }

@@ -242,6 +242,7 @@ extension Enqueue {
 
 extension WithdrawKind {
     public func encode(into writer: inout ByteWriter) {
+        if case .snooze = self { writer.require(.v25) }
         writer.write(rawValue)
     }
 
@@ -252,6 +253,7 @@ extension WithdrawKind {
         case 2: self = .transfer
         case 3: self = .callOff
         case 4: self = .abandon
+        case 5: self = .snooze
         case let tag: throw .unknownTag("withdraw kind", Int(tag))
         }
     }

@@ -95,8 +95,8 @@ public struct Enqueue: Sendable, Equatable, WireValue {  // wire: since=23
     public var assignment: Assignment?
     /// The phone number, for a callback.
     public var number: String?
-    /// Whether the ticket represents a customer in the waiting list.
-    public var isOffered: Bool { role == .owner && assignment == nil }
+    /// Whether the ticket represents a new contact in the waiting list.
+    public var isOffered: Bool { role == .owner && assignment == nil && !routing.isFollowUp }
 
     /// Returns whether the ticket is scheduled for later. Only a callback can be; for others, a future time is clock
     /// skew.
@@ -133,6 +133,8 @@ public enum WithdrawKind: UInt8, Sendable, WireValue {  // wire: since=23
     case callOff = 3
     /// The customer gave up. Otherwise like `end`.
     case abandon = 4
+    /// Always takes effect, and the agent has no after-contact work.
+    case snooze = 5  // wire: since=25
 }
 
 /// An agent's availability, as sent to its queues. It is soft state, and may be stale on arrival.

@@ -205,6 +205,25 @@ final class Customer: @unchecked Sendable {
         }
     }
 
+    /// Has the centre reopen the ended conversation: for a failed reply, by its last agent, or by a supervisor.
+    private func mayReopen(_ view: ConversationView) {
+        guard centre.followsUp, maySpeak, view.work.media.isWritten, interactions < 3, world.chance(300) else { return }
+        let failed = (0...(view.transcript?.count ?? 0)).last { number in
+            view.transcript?.deliveries.state(of: number) == .failed && view.work.followUp?.failedMessage != number
+        }
+        let agent = world.chance(500) ? view.segments.last(where: \.hasServedCustomer)?.agent : nil
+        let action: FollowUpAction = failed.map { .returnFailedReply($0, author: agent, nil) } ?? .reopen(nil)
+        isWriting = true
+        let key = "reopen \(interactions) \(id)"
+        centre.calls.call(ConversationCommand.followUp(action, by: agent), on: id.entity, key: key) { [self] reply in
+            isWriting = false
+            world.note("\(id) is reopened by \(action): \(reply.map { "\($0)" } ?? "refused")")
+            guard reply == .done else { return }
+            interactions += 1
+            endReason = nil
+        }
+    }
+
     /// Reads the conversation until it has ended.
     private func watch() {
         world.after(world.span(400_000...900_000)) { [self] in
@@ -216,6 +235,7 @@ final class Customer: @unchecked Sendable {
                 case .view(let view):
                     endReason = view.endReason
                     if endReason != nil { mayWriteAgain() }
+                    if endReason != nil { mayReopen(view) }
                 case .unknown where centre.cluster.wipes > 0: isLostByWipe = true
                 default: break
                 }

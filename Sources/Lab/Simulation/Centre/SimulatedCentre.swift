@@ -21,6 +21,8 @@ final class SimulatedCentre: @unchecked Sendable {
         var asksForWrapUp = false
         /// Whether conversations have known customers.
         var knowsCustomers = false
+        /// Whether conversations are snoozed and reopened.
+        var hasFollowUps = false
         /// Stages, rings and cascades; nil where every queue has the standard method alone.
         var rules: SimulatedRules?
     }
@@ -99,6 +101,11 @@ final class SimulatedCentre: @unchecked Sendable {
     }
 
     private func membership(of agent: AgentID) -> Membership { rules?.membership(of: agent) ?? Membership(agent) }
+
+    /// Whether conversations may be snoozed and reopened now.
+    var followsUp: Bool {
+        settings.hasFollowUps && isUnruly && !cluster.alive.isEmpty && cluster.alive.allSatisfy { $0.format >= .v25 }
+    }
 
     /// Draws the target agents of the next conversation.
     func drawTargets() -> TargetedAgents { rules?.targets(among: settings.agents) ?? TargetedAgents() }

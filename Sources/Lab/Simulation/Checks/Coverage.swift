@@ -28,9 +28,9 @@ public struct Coverage: Sendable {
 
     /// The cases that cannot occur. The configuration and the audit have no timers, and only in a replay does a queue
     /// announce work before it is free. Runs are too short for keys to expire, or for the data of rules to be reviewed.
-    /// Two events of conversations occur only inside those of work items.
+    /// One event of conversations occurs only inside those of work items.
     private static let impossible: Set = [
-        "conversation event shelved", "conversation event subjectSet",
+        "conversation event subjectSet",
         "centre command due", "agent command prospect", "audit command due",
         "keys event timePassed", "centre command reviewRuleData", "ruleData command due", "ruleData command unused",
         "ruleData event reviewed", "ruleData event foundUnused", "ruleData event deleted",

@@ -70,6 +70,7 @@ public struct SimulationRun {
     private let source: CustomerSource
     private let useCases: UseCaseClients
     private let correspondent: Correspondent
+    private let followUps: SimulatedFollowUps
     private let feedConsumer: FeedConsumer?
 
     public init(seed: UInt64, settings: Settings = Settings()) {
@@ -130,6 +131,7 @@ public struct SimulationRun {
         hasSupervisor = seed % 8 == 5 && !settings.isFaultFree
         centre.asksForWrapUp = hasSupervisor
         centre.knowsCustomers = !settings.isFaultFree
+        centre.hasFollowUps = seed % 13 >= 7 && !settings.isFaultFree
         cluster.isOperated = seed % 8 == 2 && !settings.isFaultFree
         if !settings.isFaultFree { cluster.origin = SimulatedCluster.Origin(seed: seed) }
         // These seeds start at the newest format.
@@ -145,6 +147,7 @@ public struct SimulationRun {
         useCases = UseCaseClients(cluster: self.cluster, seed: seed)
         source = CustomerSource(centre: self.centre, seed: seed)
         correspondent = Correspondent(centre: self.centre, seed: seed)
+        followUps = SimulatedFollowUps(centre: self.centre, seed: seed)
         feedConsumer = seed % 2 == 0 ? FeedConsumer(cluster: self.cluster, seed: seed) : nil
         operating = SimulatedOperator(cluster: self.cluster, seed: seed)
         nemesis = Nemesis(powers, of: self.cluster, self.centre, registers, only: settings.strikes)
@@ -174,6 +177,7 @@ public struct SimulationRun {
         if !settings.isFaultFree { nemesis.begin(until: begin + settings.faults) }
         if centre.settings.knowsCustomers { source.open(until: begin + settings.faults) }
         if seed % 2 == 1, !settings.isFaultFree { correspondent.open(until: begin + settings.faults) }
+        if centre.settings.hasFollowUps { followUps.open(until: begin + settings.faults) }
         feedConsumer?.open(until: begin + settings.faults)
         if settings.hasUseCases {
             useCases.open(until: begin + settings.faults, injectingFaults: !settings.isFaultFree)
@@ -325,6 +329,9 @@ public struct SimulationRun {
             state.report(foundWhileDeciding ?? checker.firstViolation())
             state.report(state.waits.firstViolation(in: snapshot, of: cluster, clockError: clockError))
             state.report(WorkItemChecker(centre: centre).firstLateTimer(in: snapshot, clockError: clockError))
+            if centre.settings.hasFollowUps {
+                state.report(followUps.firstViolation(in: snapshot, clockError: clockError))
+            }
             if !nemesis.isCalm, !settings.isFaultFree, world.chance(200) { centre.snooper.guess(snapshot) }
             check(state)
         }

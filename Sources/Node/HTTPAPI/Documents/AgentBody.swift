@@ -83,7 +83,7 @@ enum AgentBody {
                         "role": .text(work.role.rawValue), "alertUntil": .time(since + work.alert),
                         "customer": customer, "agentMessage": work.agentMessage.map { .text($0) },
                         "degraded": work.isDegraded ? true : nil, "workItem": item,
-                        "subscribed": work.isSubscribed ? true : nil,
+                        "subscribed": work.isSubscribed ? true : nil, "followUp": work.isFollowUp ? true : nil,
                     ])
                 ))
         }

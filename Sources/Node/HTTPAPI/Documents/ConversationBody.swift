@@ -32,7 +32,9 @@ struct ConversationBody: JSONObjectSource {
     /// The agents who take or took part, and have been notified of it.
     var agents: Set<AgentID> {
         var agents = Set(view.segments.map(\.agent) + (live?.finished ?? []).map(\.agent))
-        for agent in [view.owner, view.work.outboundBy] { if let agent { agents.insert(agent) } }
+        for agent in [view.owner, view.work.outboundBy, view.work.followUp?.agent] {
+            if let agent { agents.insert(agent) }
+        }
         if let live, live.state == .alerting || live.state == .connected, let agent = live.agent {
             agents.insert(agent)
         }
@@ -78,6 +80,7 @@ struct ConversationBody: JSONObjectSource {
         members.add("customer", Self.object(work.customer))
         members.add("attributes", Self.object(work.attributes))
         members.add("lease", work.lease.map(LeaseRoutes.view))
+        members.add("followUp", work.followUp.map(FollowUpRoutes.view))
         let own: Members = interaction()
         members.add(contentsOf: own)
         members.add("interactions", objects: [named(own)] + added.map { $0.named($0.interaction()) })
@@ -127,7 +130,7 @@ struct ConversationBody: JSONObjectSource {
         members.add("queue", .text(view.work.queue.key))
         members.add(
             "waitingSince",
-            ["ended", "scheduled", "selfService"].contains(state) || view.owner != nil
+            ["ended", "scheduled", "selfService", "snoozed"].contains(state) || view.owner != nil
                 ? nil : .time(live?.waitingSince ?? view.waitingSince))
         members.add("consult", view.consultTalks.map { !$0 ? "alerting" : view.handling == .held ? "talking" : "held" })
         members.add("participants", participants.isEmpty ? nil : .list(participants))

@@ -9,6 +9,8 @@ enum RoutingBody {
             "lastAgent": rules.lastAgent.map { ["waitSeconds": seconds($0)] },
             "direct": .fields([
                 "waitSeconds": seconds(rules.direct.wait),
+                "followUpWaitSeconds": rules.direct.followUpWait == DirectStage().followUpWait
+                    ? nil : seconds(rules.direct.followUpWait),
                 "backupQueue": rules.direct.backupQueue.map { .text($0.key) },
             ]),
             "preferred": [

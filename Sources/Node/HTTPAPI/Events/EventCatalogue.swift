@@ -58,7 +58,7 @@ enum EventCatalogue {
         ),
         ("conversation.leaseReleased", "lease outcome", "Self-service is over: transferred, expired or ended."),
         (
-            "conversation.waiting", "queue ticket? mediaType? direction? serviceLine? channel?",
+            "conversation.waiting", "queue ticket? mediaType? direction? serviceLine? channel? followUp?",
             "The conversation entered a queue."
         ),
         (
@@ -99,7 +99,9 @@ enum EventCatalogue {
         ("conversation.notReached", "agent outcome", "The callback attempt failed."),
         ("conversation.wrappedUp", "segment code ticket? attempt?", "A segment got its wrap-up code."),
         ("conversation.ended", "endReason", "The conversation ended."),
-        ("conversation.reopened", "", "The customer wrote again in the thread."),
+        ("conversation.reopened", "cause? agent?", "The customer wrote again, or with a cause the centre reopened it."),
+        ("conversation.snoozed", "until agent?", "It was snoozed, or the time or agent of its snooze changed."),
+        ("conversation.snoozeEnded", "cause agent?", "The agent's snooze is over."),
         ("conversation.erased", "erasedCustomer?", "The conversation's personal data was erased."),
         ("conversation.deleted", "", "Its retention period is over. The event has no division."),
         ("workitem.created", "", "The item was created."),
@@ -147,7 +149,7 @@ enum EventCatalogue {
         case "onQueue", "degraded", "subscribed", "external", "busy", "paused", "terminal", "unverified": .flag
         case "priority": .priority
         case "changed", "skills", "skillTerms", "customers", "fields", "attributes": .list(.anyText)
-        case "alertUntil", "createdAt", "dueDate", "slaDeadline", "breachedAt": .time
+        case "alertUntil", "until", "createdAt", "dueDate", "slaDeadline", "breachedAt": .time
         case "customer": .anything
         case "workItem": .offeredWorkItem
         case "routingStatus": .routingStatus

@@ -121,6 +121,7 @@ enum ConversationListRoute {
         case "new", "scheduled", "waiting", "alerting":
             query.require(.open)
             query.require(.unowned)
+        case "snoozed": query.require(.snoozed)
         case "selfService":
             query.require(.open)
             query.require(.startedLeased)

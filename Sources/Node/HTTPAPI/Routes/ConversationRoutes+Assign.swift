@@ -21,8 +21,9 @@ extension ConversationRoutes {
         _ = try await services.agent(agent.key, for: request.principal)
         if request.body["force"]?.flag ?? false { return try await give(view, to: agent, .forced, request, services) }
         let live = try await services.live(agent)
-        // If the work already waits for this agent, the request is a retry and succeeds.
-        guard live.map({ $0.onQueue && !$0.notResponding }) ?? false || view.work.routing.targets.direct == agent else {
+        // If the work already waits for this agent, the request is a retry and succeeds. A snooze only changes hands.
+        let isAvailable = live.map { $0.onQueue && !$0.notResponding } ?? false
+        guard isAvailable || view.isSnoozed || view.work.routing.targets.direct == agent else {
             throw Problem.conflict("The agent \(agent) is off queue, or does not respond")
         }
         try await perform(on: view.id, request, services) { try await $0.change(ConversationChange(agent: agent)) }
@@ -72,6 +73,7 @@ extension ConversationRoutes {
         _ services: APIServices
     ) async throws {
         guard view.ended == nil else { throw Problem.conflict("It has ended already") }
+        guard !view.isSnoozed else { throw Problem.conflict("It is snoozed: wake it first") }
         if let owner = view.owner { throw Problem.conflict("\(owner) has it already") }
         let live = try await services.live(agent)
         let isThere = live.map { $0.isThere && $0.presence != .offline } ?? false

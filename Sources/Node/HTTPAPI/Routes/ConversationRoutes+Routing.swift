@@ -204,6 +204,7 @@ extension ConversationRoutes {
         case .notWritten: throw Problem.conflict("Only a chat, a message, an email and a social post have messages")
         case .leased: throw Problem.inSelfService
         case .leaseLost(let state): throw Problem.leaseLost(state)
+        case .followUpRefused(let refusal): throw Problem(refusal)
         case .unknownSegment: throw Problem.notFound("such participant")
         case .created, .view, .segmentOpen, .located, .copy, .undecided, .ending: throw Problem.failure()
         }

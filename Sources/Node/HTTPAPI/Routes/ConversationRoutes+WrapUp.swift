@@ -63,7 +63,7 @@ extension ConversationRoutes {
         case .notConnected: throw Problem.conflict("The contact of this segment is over")
         case .created, .view, .alreadyConnected, .alreadyEnded, .leaving, .agentOffQueue, .handledOtherwise,
             .consulting, .notConsulting, .isCallback, .dialing, .notDialing, .crowded, .located, .copy, .mediumOpen,
-            .referred, .posted, .notWritten, .leased, .leaseLost, .delivery, .undecided, .ending:
+            .referred, .posted, .notWritten, .leased, .leaseLost, .delivery, .followUpRefused, .undecided, .ending:
             throw Problem.failure()
         }
         let changed = try await Problem.afterChange { try await view(conversation, services) }

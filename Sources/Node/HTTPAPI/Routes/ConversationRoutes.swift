@@ -149,7 +149,7 @@ enum ConversationRoutes {
         case .referred(let other): throw Referral(interaction: other)
         case .created, .view, .unknownSegment, .segmentOpen, .notConnected, .leaving, .agentOffQueue, .handledOtherwise,
             .consulting, .notConsulting, .dialing, .notDialing, .crowded, .located, .copy, .mediumOpen, .posted,
-            .notWritten, .leased, .leaseLost, .delivery, .undecided:
+            .notWritten, .leased, .leaseLost, .delivery, .undecided, .followUpRefused:
             throw Problem.failure()
         }
         return try await awaitEnd(of: id, watch, request, services) { try await view(id, services) }

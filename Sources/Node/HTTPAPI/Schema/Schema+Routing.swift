@@ -19,6 +19,9 @@ extension Schema {
                     [
                         .optional("waitSeconds", seconds, standard: 60),
                         .optional(
+                            "followUpWaitSeconds", seconds, standard: 600,
+                            "How long a woken or reopened conversation waits for its busy agent."),
+                        .optional(
                             "backupQueue", .identifier,
                             "The queue in which it then waits, retaining its age. Default: this queue."),
                     ])),

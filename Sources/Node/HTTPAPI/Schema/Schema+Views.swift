@@ -66,6 +66,7 @@ extension Schema {
             .required("alertUntil", .time), .optional("customer", offerContext),
             .optional("workItem", offeredWorkItem, "Absent if the item could not be read within two seconds."),
             .optional("agentMessage", .text(0...500), "The treatment's message to the agent."),
+            .optional("followUp", .flag, "True if the conversation returns from a snooze or was reopened."),
             .optional("subscribed", .flag, "True if declining or missing the offer parks it with this agent."),
             .optional("degraded", .flag, "The customer lookup or a decision table failed, so defaults applied."),
             tableDecisions,
@@ -92,6 +93,7 @@ extension Schema {
 
     static let conversationStates = [
         "new", "scheduled", "waiting", "alerting", "dialing", "connected", "held", "parked", "ended", "selfService",
+        "snoozed",
     ]
 
     private static let wait = Schema.object(
@@ -204,6 +206,7 @@ extension Schema {
             .optional("endedAt", .time), .optional("owner", anyText), .optional("label", anyText),
             .optional("externalId", anyText), .optional("name", anyText, "The name of a work item."),
             .optional("callback", callback, "Present if the customer is called back instead of waiting."),
+            .optional("followUp", followUp, "The latest snooze or reopening by the centre, also after its return."),
             .required("skills", .list(.anything)), .required("customer", .anything), .required("attributes", .anything),
             .optional(
                 "identification", .choice(Identification.names),

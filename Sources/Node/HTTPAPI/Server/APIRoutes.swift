@@ -22,7 +22,7 @@ package enum APIRoutes {
             CustomerRoutes.routes + CustomerRoutes.journeys + CustomerRoutes.rights, CallbackRoutes.routes,
             ConversationRoutes.names, CustomerRoutes.ofConversation, CustomerLinkRoutes.routes, [AuditRoutes.route],
             CustomerCardRoutes.routes, [CustomerHistoryRoute.route],
-            LeaseRoutes.routes, [DeliveryRoute.route],
+            LeaseRoutes.routes, [DeliveryRoute.route], FollowUpRoutes.routes,
             ErasureParticipantRoutes.routes, LegalHoldRoutes.routes, RetentionRoutes.routes, CustomerIndexRoutes.routes,
             [CallbackRoutes.followUp],
             [WorkItemListRoute.route, WorkItemSummaryRoute.route],

@@ -104,7 +104,7 @@ extension ConversationBody {
     /// False for an agent who only declined an offer or let it ring.
     fileprivate func involves(_ agent: AgentID) -> Bool {
         if let live, live.agent == agent, live.state == .alerting || live.state == .connected { return true }
-        return view.participants.contains { $0.agent == agent }
+        return view.participants.contains { $0.agent == agent } || view.work.snooze?.agent == agent
             || view.segments.contains { $0.agent == agent && $0.connected != nil }
     }
 }

@@ -51,7 +51,7 @@ extension Problem {
             )
         case .shelved(let id):
             self = .conflict(
-                "The queue has work items that are in a workbin or paused, such as \(id). Set drainTo to give them another queue"
+                "The queue has \(id.isTypedWorkItem ? "work items that are in a workbin or paused" : "snoozed conversations"), such as \(id). Set drainTo to give them another queue"
             )
         case .agentsBusy: self = .conflict("Agents have work of the queue in hand")
         }

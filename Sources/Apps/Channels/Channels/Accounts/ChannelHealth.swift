@@ -28,9 +28,10 @@ package struct ChannelHealth: Sendable {
 
     /// Returns the pause before the next attempt.
     /// - Parameter address: a customer's address, which is removed from the reason.
+    /// - Parameter isRepeatedRefusal: the provider has refused several messages for good, which raises the alert at once.
     @discardableResult
     package func didFail(
-        _ activity: Activity, _ failure: ChannelFailure, hiding address: String? = nil
+        _ activity: Activity, _ failure: ChannelFailure, hiding address: String? = nil, isRepeatedRefusal: Bool = false
     ) async throws -> TimeInterval {
         let reason = address?.nonBlank.map { "\(failure)".replacing($0, with: "the customer") } ?? "\(failure)"
         return try await services.database.transaction { transaction in
@@ -44,7 +45,9 @@ package struct ChannelHealth: Sendable {
                 """)[0]
             var isSerious = try row.get("since", as: Date.self) + Self.tolerance <= services.now
             if case .unauthorized = failure { isSerious = true }
-            if isSerious { try await AlertInbox(services).raise(alert(activity), in: transaction) }
+            if isSerious || isRepeatedRefusal {
+                try await AlertInbox(services).raise(alert(activity, isRefusal: isRepeatedRefusal), in: transaction)
+            }
             return failure.pause(attempt: try row.get("count"), jitter: .random(in: 0...1))
         }
     }
@@ -71,11 +74,12 @@ package struct ChannelHealth: Sendable {
         try await AlertInbox(services).reconcile([], under: "channels/\(account)/", in: transaction)
     }
 
-    private func alert(_ activity: Activity) -> Alert {
-        Alert(
+    private func alert(_ activity: Activity, isRefusal: Bool) -> Alert {
+        let effect = isRefusal ? "Its provider has refused several replies in a row." : "Tandem keeps trying."
+        return Alert(
             key: "channels/\(context.key)/\(activity)", severity: .critical,
             title: "\(context.account.name) is not \(activity) messages",
-            detail: "Tandem keeps trying. The channel's page shows the cause.", link: "/admin/channels/\(context.key)",
+            detail: "\(effect) The channel's page shows the cause.", link: "/admin/channels/\(context.key)",
             audience: .permission(.manageChannels, division: context.account.division))
     }
 }

@@ -18,6 +18,9 @@ package enum ChannelFailure: Error, CustomStringConvertible {
     /// The provider may have accepted a message that must not be sent twice.
     case uncertain(String)
 
+    /// The reason of a mail that its review rejected. The review itself returns that mail to its agent.
+    package static let reviewRejection = "A supervisor rejected the mail."
+
     /// Whether the current task sends a message at most once.
     @TaskLocal package static var isSentOnce = false
 

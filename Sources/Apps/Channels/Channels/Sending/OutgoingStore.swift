@@ -135,6 +135,22 @@ struct OutgoingStore {
         return Set(try rows.map { try $0.get("thread") })
     }
 
+    /// Returns the threads of the account's newest messages, back to the last one that its provider accepted.
+    /// - Parameter failure: counts as failed, which its row may not show yet.
+    func threadsRefusedInARow(of account: String, including failure: FailedReply, now: Date) async throws -> Set<String>
+    {
+        let isThis: SQL = "outgoing.conversation = \(failure.conversation) AND number = \(failure.number)"
+        let rows = try await database.query(
+            """
+            SELECT thread, state <> 'sent' AS is_refused
+            FROM channel_outgoing outgoing JOIN channel_threads ON thread = channel_threads.id
+            WHERE account = \(account) AND time > \(now - 86_400) AND started_at IS NOT NULL
+                AND (state <> 'pending' OR \(sql: isThis))
+            ORDER BY started_at DESC LIMIT 50
+            """)
+        return Set(try rows.prefix { try $0.get("is_refused") }.map { try $0.get("thread") })
+    }
+
     /// Ends a pending message, and drops its text.
     func finish(_ id: Int, as state: State) async throws {
         try await database.query(

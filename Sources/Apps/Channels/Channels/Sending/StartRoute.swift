@@ -48,6 +48,10 @@ struct StartRoute: Sendable {
         if let id = thread.conversation, let current = try await context.cluster.conversationIfPresent(id),
             current.state != "ended"
         {
+            if current.stateValue == .snoozed, current.followUp?.agent == agent.id {
+                try await services.cluster.client(for: agent).wakeConversation(id)
+                return StartedConversation(conversation: id)
+            }
             let isStarting = current.direction == "outbound" && current.owner == nil
             let isOwn = current.owner == agent.id || (isStarting && current.attributes["startedBy"] == agent.id)
             guard isOwn else {

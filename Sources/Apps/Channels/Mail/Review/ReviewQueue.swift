@@ -66,7 +66,7 @@ struct ReviewQueue: Sendable {
     func requireRelease(of id: String) async throws {
         switch try await ReviewStore(services).review(id)?.state {
         case .pending: throw ChannelFailure.held
-        case .rejected: throw ChannelFailure.rejected("A supervisor rejected the mail.")
+        case .rejected: throw ChannelFailure.rejected(ChannelFailure.reviewRejection)
         case .approved, nil: return
         }
     }

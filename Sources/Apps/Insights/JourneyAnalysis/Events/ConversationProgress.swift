@@ -5,7 +5,7 @@ import JSONDocuments
 struct ConversationProgress: Codable, Sendable {
     enum Change: String, CaseIterable {
         case identified, leased, leaseReleased, waiting, dialing, connected, transferred, wrappedUp, ended, reopened
-        case unlinked
+        case unlinked, snoozed
     }
 
     /// A flow, a wait in a queue, or an agent's part.
@@ -45,7 +45,8 @@ struct ConversationProgress: Codable, Sendable {
 
         if change == .leased || change == .waiting {
             context = fields("mediaType", "channel")
-            context["direction"] = data["direction"]?.text ?? "inbound"
+            let isReopened = !isOpen && data["followUp"] != nil
+            context["direction"] = isReopened ? "outbound" : data["direction"]?.text ?? "inbound"
             if !isOpen, context["direction"] == "outbound" { emit(.outboundInitEvent, fields("queue")) }
             if !isOpen { emit(.customerStartEvent) }
             isOpen = true
@@ -65,6 +66,7 @@ struct ConversationProgress: Codable, Sendable {
             finish(stage?.end == .acdEndEvent ? "answered" : "transferred")
             begin(.userStartEvent, until: .userEndEvent)
         case .transferred: finish("transferred")
+        case .snoozed: finish("snoozed")
         case .wrappedUp: emit(.wrapUpEvent, fields("code"))
         case .ended:
             finish(data["endReason"]?.text)

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A row of `report_interactions`: a conversation from its start or reopening to its end.
+/// A row of `report_interactions`: a conversation from its start, or its customer's return, to its end.
 struct Interaction: Fact {
     /// An event for the timeline that no leg records.
     struct Event: Codable, Equatable {
@@ -64,6 +64,11 @@ struct Interaction: Fact {
     }
 
     mutating func apply(_ event: FactEvent) {
+        // The centre's own reopening is no new contact, so it continues the interaction.
+        if event.name == "reopened", event["cause"] != nil, event.time > updated {
+            ended = nil
+            reason = ""
+        }
         guard event.time >= updated, ended == nil else { return }
         updated = event.time
         switch event.name {
@@ -81,9 +86,11 @@ struct Interaction: Fact {
             reason = event["endReason"] ?? ""
         default: break
         }
-        guard Timeline.sentences[event.name] != nil else { return }
+        let isReturn = ["reopened", "snoozeEnded"].contains(event.name)
+        let type = isReturn ? "followUp.\(event["cause"] ?? "")" : event.name
+        guard Timeline.sentences[type] != nil else { return }
         let known = events ?? []
-        let new = Event(time: updated, type: event.name, agent: event["agent"])
+        let new = Event(time: updated, type: type, agent: event["agent"])
         if known.count < Self.eventLimit, !known.contains(new) { events = known + [new] }
     }
 }

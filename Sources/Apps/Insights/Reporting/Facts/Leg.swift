@@ -23,7 +23,7 @@ struct Leg: Fact {
     var updated: Date
     var media = ""
     var channel = ""
-    /// `owner`, `consult`, `conference`, `outbound`, or `pulled` from a workbin.
+    /// `owner`, `consult`, `conference`, `outbound`, `followUp`, or `pulled` from a workbin.
     var role = "owner"
     /// Whether it counts as offered to the queue: an owner's entry, or a consult that was handed the customer.
     var counted = true

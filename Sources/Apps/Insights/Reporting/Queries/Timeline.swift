@@ -12,6 +12,10 @@ struct Timeline {
         "coachBegan": "% started to coach", "coachEnded": "% stopped coaching",
         "callbackAgreed": "A callback was agreed", "dialing": "% called the customer back",
         "notReached": "% did not reach the customer", "interactionAdded": "% added a second medium",
+        "snoozed": "Snoozed", "followUp.due": "The snooze ended",
+        "followUp.reply": "The customer's message ended the snooze",
+        "followUp.woken": "The snooze was ended early", "followUp.reopened": "Reopened for a follow-up",
+        "followUp.replyFailed": "Returned because a reply failed",
     ]
     private static let outcomes: [String: String] = [
         "declined": "% declined", "unanswered": "% did not answer", "withdrawn": "The offer to % was withdrawn",
@@ -74,6 +78,8 @@ struct Timeline {
         let queue = name("queue", leg.queue) ?? ""
         if leg.part == 0, leg.role == "pulled" {
             add(leg.began, "queued", "Taken from a workbin")
+        } else if leg.part == 0, leg.role == "followUp" {
+            add(leg.began, "queued", "Returned to \(queue)")
         } else if leg.part == 0 {
             add(leg.began, "queued", leg.role == "owner" ? "Entered \(queue)" : "\(leg.role.capitalized) in \(queue)")
         }
