@@ -272,7 +272,7 @@ let package = Package(
         feature("Channels", "Social", ["Channels", "Messengers", "Reporting", "Sentiment"]),
         feature("Channels", "SocialNetworks", ["HTMLText", "Social"]),
         feature("Channels", "MetaChannels", ["Social"]),
-        feature("Website", "WebChat", ["FlowEngine", "FlowRuns", "MessageStore", "Reporting"]),
+        feature("Website", "WebChat", ["Desktop", "FlowEngine", "FlowRuns", "MessageStore", "Reporting"]),
         feature("Website", "CoBrowse", ["Reporting", "WebChat"]),
         feature("Website", "Engagement", ["Desktop", "Reporting", "WebChat", nioPosix]),
         library("Apps/Phone", "Asterisk", ["AppCore", "PhoneAudio", nio, nioPosix, nioHTTP1, nioWebSocket]),

@@ -149,7 +149,8 @@ enum ImportTable {
         "ReportExports": Row(
             9, feature + " Alerts CPDFCanvas Cryptography CXlsxWriter Hummingbird Reporting TextFiles"),
         "FlowRuns": Row(12, feature + " Alerts Bots FlowEngine Flows PhoneZones SaidValues TextAnalysis"),
-        "WebChat": Row(13, feature + " FlowEngine FlowRuns MessageStore Reporting"),
+        "WebChat": Row(
+            13, feature + " Cryptography Desktop FlowEngine FlowRuns Hummingbird MessageStore Primitives Reporting"),
         "CoBrowse": Row(14, feature + " Hummingbird Reporting WebChat"),
         "Engagement": Row(
             14, feature + " Alerts Cryptography DataActions Desktop FlowRuns NIOPosix Reporting TextAnalysis WebChat"),

@@ -69,6 +69,7 @@ package enum Mail: ChannelFeature {
         declarations.provide((any FileKeeper.Type).self, by: Self.self)
         declarations.provide((any ChannelFeature.Type).self, by: Self.self)
         declarations.provide((any AlertMailer.Type).self, by: Self.self)
+        declarations.provide((any CustomerMailer.Type).self, by: Self.self)
     }
 
     package static func personalData(_ services: Services) -> (any PersonalData)? {

@@ -37,7 +37,7 @@ struct FileRoutes: Sendable {
         let content = try await call.bytes(limit: Attachments.sizeLimit)
         let file = TeamFile(
             id: Signer.randomID(), name: name,
-            contentType: try FileType.of(name: name, content: content, allowsMedia: true).contentType,
+            contentType: try FileType.of(name: name, content: content).contentType,
             size: content.count)
         try await files.store(file, content: content, by: member)
         return file

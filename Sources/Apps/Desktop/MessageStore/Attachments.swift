@@ -54,7 +54,9 @@ package struct Attachments: Sendable {
 
     /// Stores the body of an upload request.
     /// - Parameter client: the user or address whose limit on transfers applies.
-    package func upload(_ call: Call, owner: String, client: String) async throws -> StoredFile {
+    package func upload(
+        _ call: Call, owner: String, client: String, allowing groups: [FileType.Group] = FileType.Group.allCases
+    ) async throws -> StoredFile {
         // The length of a compressed body says nothing about the memory that it needs.
         let length = call.request.headers.contains(.contentEncoding) ? nil : call.request.headers[.contentLength]
         let announced = length.flatMap { Int($0) } ?? Self.sizeLimit
@@ -62,7 +64,7 @@ package struct Attachments: Sendable {
         defer { withExtendedLifetime(reservation) {} }
         let name = FileType.safeName(call.query["name"] ?? "")
         let content = try await call.bytes(limit: Self.sizeLimit)
-        let type = try FileType.of(name: name, content: content).contentType
+        let type = try FileType.of(name: name, content: content, allowing: groups).contentType
         return try await store(content, name: name, type: type, owner: owner, lifetime: Self.unusedLifetime)
     }
 

@@ -5,6 +5,19 @@ import Foundation
 ///
 /// The type that the browser declares is ignored: it is only a guess, and differs between systems.
 package struct FileType: Sendable {
+    package enum Group: String, Choice {
+        case images, documents, video, audio
+
+        fileprivate var types: [FileType] {
+            switch self {
+            case .images: FileType.images + [FileType.heic]
+            case .documents: FileType.documents
+            case .video: FileType.video
+            case .audio: FileType.audio
+            }
+        }
+    }
+
     package let contentType: String
     let extensions: [String]
     private let matches: @Sendable ([UInt8]) -> Bool
@@ -27,24 +40,39 @@ package struct FileType: Sendable {
         FileType(contentType: "text/csv", extensions: ["csv"], matches: isText),
         FileType(contentType: "\(office).wordprocessingml.document", extensions: ["docx"], matches: isZip),
         FileType(contentType: "\(office).spreadsheetml.sheet", extensions: ["xlsx"], matches: isZip),
+        FileType(contentType: "\(office).presentationml.presentation", extensions: ["pptx"], matches: isZip),
     ]
 
-    private static let media = [
+    /// The photos of phones, which most browsers cannot show.
+    private static let heic = FileType(contentType: "image/heic", extensions: ["heic", "heif"]) { content in
+        ["heic", "heix", "heim", "heis", "hevc", "hevx", "mif1", "msf1"].contains {
+            content.dropFirst(4).starts(with: "ftyp\($0)".utf8)
+        }
+    }
+    private static let audio = [
         FileType(contentType: "audio/mpeg", extensions: ["mp3"]) { $0.starts(with: "ID3".utf8) || $0.first == 0xFF },
         FileType(contentType: "audio/wav", extensions: ["wav"]) {
             $0.starts(with: "RIFF".utf8) && $0.dropFirst(8).starts(with: "WAVE".utf8)
         },
         FileType(contentType: "audio/ogg", extensions: ["ogg", "opus"]) { $0.starts(with: "OggS".utf8) },
-        FileType(contentType: "video/mp4", extensions: ["mp4", "m4a"]) { $0.dropFirst(4).starts(with: "ftyp".utf8) },
+        FileType(contentType: "audio/mp4", extensions: ["m4a"], matches: isMPEG4),
+    ]
+    private static let video = [
+        FileType(contentType: "video/mp4", extensions: ["mp4", "m4v"], matches: isMPEG4),
+        // Older QuickTime files have no ftyp box.
+        FileType(contentType: "video/quicktime", extensions: ["mov"]) { content in
+            ["ftyp", "moov", "mdat", "wide", "free"].contains { content.dropFirst(4).starts(with: $0.utf8) }
+        },
         FileType(contentType: "video/webm", extensions: ["webm"]) { $0.starts(with: [0x1A, 0x45, 0xDF, 0xA3]) },
-        FileType(contentType: "\(office).presentationml.presentation", extensions: ["pptx"], matches: isZip),
     ]
 
-    package static let extensions = (images + documents).flatMap(\.extensions)
+    package static func extensions(of groups: [Group]) -> [String] { groups.flatMap(\.types).flatMap(\.extensions) }
 
     /// - Throws: a 415 ``Problem`` that names the reason.
-    package static func of(name: String, content: [UInt8], allowsMedia: Bool = false) throws -> FileType {
-        let allowed = images + documents + (allowsMedia ? media : [])
+    package static func of(
+        name: String, content: [UInt8], allowing groups: [Group] = Group.allCases
+    ) throws -> FileType {
+        let allowed = groups.flatMap(\.types)
         func refusal(_ detail: String) -> Problem {
             Problem(415, "file-type-not-allowed", "The file type is not allowed", detail)
         }
@@ -58,7 +86,7 @@ package struct FileType: Sendable {
         }
         guard !content.isEmpty else { throw refusal("The file is empty.") }
         // Images are often saved under another image type's extension.
-        let candidates = named.contentType.hasPrefix("image/") ? images : [named]
+        let candidates = named.contentType.hasPrefix("image/") ? Group.images.types : [named]
         guard let type = candidates.first(where: { $0.matches(content) }) else {
             throw refusal("The file's content does not match its extension .\(suffix).")
         }
@@ -67,9 +95,8 @@ package struct FileType: Sendable {
 
     /// Returns the type under which a customer's file of any kind is stored. Unknown types become plain downloads.
     package static func contentType(ofReceived content: [UInt8], name: String, declared: String) -> String {
-        if let known = images.first(where: { $0.matches(content) }) ?? (try? of(name: name, content: content)) {
-            return known.contentType
-        }
+        let named = try? of(name: name, content: content, allowing: [.images, .documents])
+        if let known = images.first(where: { $0.matches(content) }) ?? named { return known.contentType }
         let type = declared.prefix { $0 != ";" }.lowercased()
         let isPassive = type.wholeMatch(of: #/(audio|video)/[a-z0-9.-]{1,40}|message/rfc822/#) != nil
         return isPassive ? type : "application/octet-stream"
@@ -86,6 +113,8 @@ package struct FileType: Sendable {
     @Sendable private static func isText(_ content: [UInt8]) -> Bool {
         content.starts(with: [0xFF, 0xFE]) || content.starts(with: [0xFE, 0xFF]) || !content.prefix(8_192).contains(0)
     }
+
+    @Sendable private static func isMPEG4(_ content: [UInt8]) -> Bool { content.dropFirst(4).starts(with: "ftyp".utf8) }
 
     @Sendable private static func isZip(_ content: [UInt8]) -> Bool { content.starts(with: [0x50, 0x4B, 0x03, 0x04]) }
 }

@@ -13,11 +13,11 @@ struct ChatVisitor: Sendable {
 }
 
 extension ChatVisitor {
-    fileprivate init(_ stored: Visitor, origin: String?, now: Date) {
+    fileprivate init(_ stored: Visitor, renewing token: VisitorToken, origin: String?, now: Date) {
         let session = stored.session
         let renewed = VisitorToken(
-            session: session.id, deployment: session.deployment, origin: origin, conversations: session.conversations,
-            now: now)
+            session: session.id, deployment: session.deployment, origin: origin ?? token.origin,
+            conversations: session.conversations, verifiedUntil: token.verifiedUntil, now: now)
         self.init(token: renewed, conversations: session.conversations, stored: stored)
     }
 }
@@ -61,7 +61,7 @@ struct ChatAccess: Sendable {
             return try await loadFromCluster(token, call)
         }
         try visitors.admit(call, to: stored.deployment, id: stored.session.deployment)
-        return ChatVisitor(stored, origin: call.request.headers[.origin] ?? token.origin, now: now)
+        return ChatVisitor(stored, renewing: token, origin: call.request.headers[.origin], now: now)
     }
 
     /// Repeats the checks of ``load(_:_:)`` for an open socket, whose origin was among those `allowed`.
@@ -74,10 +74,10 @@ struct ChatAccess: Sendable {
         try visitors.use(token)
         let stored = try await services.failingFast {
             guard let session, now < session.expiresAt else { return try await visitors.load(token) }
-            return try await visitors.visitor(of: session)
+            return try await visitors.visitor(of: session, with: token)
         }
         guard stored.deployment.allowedOrigins == allowed else { throw Problem.conflict("The origins have changed.") }
-        return ChatVisitor(stored, origin: origin ?? token.origin, now: now)
+        return ChatVisitor(stored, renewing: token, origin: origin, now: now)
     }
 
     private func loadFromCluster(_ token: VisitorToken, _ call: Call) async throws -> ChatVisitor {
@@ -92,7 +92,9 @@ struct ChatAccess: Sendable {
             ids.append(newer.id)
             known.append(newer)
         }
-        let hasExpired = known.last?.endedAt.map { $0 + VisitorSessions.viewWindow <= services.now } ?? false
+        let isThread = token.verifiedUntil != nil && known.last?.mediaType == WebDeployment.Mode.messaging.mediaType
+        let window = isThread ? VisitorSessions.signedThreadWindow : VisitorSessions.viewWindow
+        let hasExpired = known.last?.endedAt.map { $0 + window <= services.now } ?? false
         guard !hasExpired, known.last?.isErased != true else { throw Visitors.sessionExpired }
         try admitInOutage(token, to: token.deployment ?? known.last?.attributes["deployment"], call)
         return ChatVisitor(token: token, conversations: ids, stored: nil)

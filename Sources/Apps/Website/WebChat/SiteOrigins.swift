@@ -22,6 +22,26 @@ package struct SiteOrigins: Sendable {
             .map { FieldProblem("\(pointer)/\($0)", form) }
     }
 
+    static func problems(ofCookieDomain domain: String?, among origins: [String]) -> [FieldProblem] {
+        guard let domain else { return [] }
+        let hosts = origins.compactMap { AllowedOrigin($0)?.serialized.split(separator: ":")[1].dropFirst(2) }
+        guard domain.wholeMatch(of: /[a-z0-9\-]+(\.[a-z0-9\-]+)+/) != nil,
+            hosts.contains(where: { ".\($0)".hasSuffix(".\(domain)") })
+        else {
+            return [FieldProblem("/cookieDomain", "must be the domain of an allowed origin, as shop.example")]
+        }
+        return []
+    }
+
+    /// Returns the address of a page without its fragment, or nil unless it is on an allowed origin.
+    static func page(_ address: String, among allowed: [String], own: String) -> String? {
+        guard let match = address.wholeMatch(of: #/(https?://[^/\\?#@\s]+)(/[!"$-~]*)?(#.*)?/#),
+            let origin = AllowedOrigin(String(match.1)),
+            allowed.contains(where: { AllowedOrigin($0 == AllowedOrigin.own ? own : $0)?.covers(origin) == true })
+        else { return nil }
+        return origin.serialized + (match.2 ?? "/")
+    }
+
     /// - Parameter owner: names the list's document in the refusal, as "the deployment 'shop'".
     package func require(_ call: Call, among allowed: [String], of owner: String) throws {
         // Browsers leave the header out only of a GET from this server's own pages.

@@ -9,6 +9,9 @@ final class VisitorPresence: Sendable {
     /// The most sockets of one session on one instance.
     private static let socketLimit = 20
 
+    /// A visitor whom no instance has recorded for this long is gone, although no socket was seen to close.
+    private static let silenceLimit: TimeInterval = 30
+
     private struct State {
         var sockets: [String: Int] = [:]
         /// The start of this instance, or its last database failure. Before it, visitors could not have been seen.
@@ -26,22 +29,53 @@ final class VisitorPresence: Sendable {
     }
 
     /// Counts the visitor as present while `body` runs, then starts a chat's disconnect timeout.
-    func connected(_ visitor: ChatVisitor, _ body: () async -> Void) async throws {
+    /// - Parameter openConversation: returns the session's conversation, unless it is known to have ended.
+    func connected(
+        _ visitor: ChatVisitor, openConversation: () -> String?, _ body: () async -> Void
+    ) async throws {
         let id = visitor.token.session
         guard count(id, 1) <= Self.socketLimit else {
             count(id, -1)
             throw Problem(429, "rate-limited", "Too many requests", "This chat is open in too many tabs.")
         }
         try? await services.failingFast { try await self.sessions.markSeen([id]) }
+        if visitor.stored?.session.leftAt != nil, let conversation = openConversation() {
+            services.hub.publish(Self.signal(isPresent: true, in: conversation))
+        }
         await body()
+        let isLast = state.withLock { $0.sockets[id] == 1 }
         // Recorded before the count drops, so that a timeout that runs in between still finds the visitor.
-        try? await services.failingFast { try await self.sessions.markSeen([id]) }
-        guard count(id, -1) == 0, let stored = visitor.stored, stored.session.mode == .chat else { return }
+        try? await services.failingFast { try await self.sessions.markSeen([id], hasLeft: isLast) }
+        guard count(id, -1) == 0, let conversation = openConversation() else { return }
+        services.hub.publish(Self.signal(isPresent: false, in: conversation))
+        guard let stored = visitor.stored, stored.session.mode == .chat else { return }
         // Without this, the chat's next regular check finds that the visitor has left.
         try await services.ifDatabaseAvailable { [services] in
             try await services.jobs.schedule(
                 ChatTimeoutJob.name, key: id, at: services.now + TimeInterval(stored.deployment.disconnectSeconds))
         }
+    }
+
+    /// Contradicts another instance, which has seen its own last socket of the session close.
+    func confirm(_ session: String, in conversation: String) async {
+        try? await services.failingFast { try await self.sessions.markSeen([session]) }
+        guard isConnected(session) else { return }
+        services.hub.publish(Self.signal(isPresent: true, in: conversation))
+    }
+
+    /// Whether this instance has a socket of the session.
+    func isConnected(_ session: String) -> Bool { state.withLock { $0.sockets[session] != nil } }
+
+    static func isDeparture(_ signal: Signal) -> Bool { signal.details["presence"] == "away" }
+
+    private static func signal(isPresent: Bool, in conversation: String) -> Signal {
+        ConversationSignal.visitor.on(conversation, ["presence": isPresent ? "present" : "away"])
+    }
+
+    /// Whether the visitor has a page of the site open.
+    func isPresent(_ session: VisitorSession) -> Bool {
+        guard let seen = lastSeen(session) else { return true }
+        return session.leftAt == nil && services.now < seen + Self.silenceLimit
     }
 
     /// Returns when the visitor was last connected, or nil if it is connected to this instance now.

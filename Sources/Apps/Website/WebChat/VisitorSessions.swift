@@ -19,12 +19,36 @@ struct VisitorSession: Decodable, Sendable {
     let heldAt: Date?
     /// The session lasts at least until then; ``VisitorSessions/find(_:)`` extends it.
     let expiresAt: Date
+    /// When the last socket closed; nil while one is open.
+    let leftAt: Date?
+    /// Identifies the customer for whom the site has vouched. The name and address in `details` are then the site's.
+    let subject: String?
+    /// That customer's id in the centre's records.
+    let externalId: String?
+    /// The address that a link has confirmed.
+    let confirmedEmail: String?
+    /// Whether the visitor has asked for no more mail.
+    let mailStopped: Bool?
+    /// The agent's segment that the visitor rated last.
+    let ratedSegment: String?
+
+    /// The confirmed address, to which unread replies may be mailed.
+    var mailAddress: String? {
+        mailStopped == true ? nil : confirmedEmail ?? (subject == nil ? nil : details.email)
+    }
+
+    /// How long the session outlasts its last conversation.
+    var viewWindow: TimeInterval {
+        subject != nil && mode == .messaging ? VisitorSessions.signedThreadWindow : VisitorSessions.viewWindow
+    }
 
     /// The owner of the files that the visitor uploads.
     var fileOwner: String { Self.fileOwner(id) }
 
     /// The topic on which a new conversation of the session is signalled.
     static func topic(_ id: String) -> String { "visitor/\(id)" }
+    /// The signal that a session's status has changed without an event of its conversation.
+    static func change(_ id: String) -> Signal { Signal("status", on: topic(id)) }
     static func fileOwner(_ id: String) -> String { "web:\(id)" }
 }
 
@@ -32,26 +56,66 @@ struct VisitorSession: Decodable, Sendable {
 struct VisitorSessions: Sendable {
     /// A session ends this long after its last conversation did.
     static let viewWindow: TimeInterval = 72 * 3_600
+    /// The same for the messaging thread of a signed-in customer.
+    static let signedThreadWindow: TimeInterval = 90 * 86_400
     static let expiryKind = "web-chat.expire"
 
-    private let services: Services
+    let services: Services
 
     init(_ services: Services) { self.services = services }
 
     /// Returns the new session's id.
     func create(deployment: String, mode: WebDeployment.Mode, details: VisitorDetails) async throws -> String {
-        let id = Signer.randomID()
-        let now = services.now
-        try await services.database.transaction { transaction in
-            try await transaction.query(
-                """
-                INSERT INTO web_sessions (id, deployment, mode, visitor, seen_at, expires_at)
-                VALUES (\(id), \(deployment), \(mode.rawValue), \(try details.json().encodedText), \(now),
-                    \(now + Self.viewWindow))
-                """)
-            try await services.jobs.schedule(Self.expiryKind, key: id, at: now + Self.viewWindow, in: transaction)
+        try await services.database.transaction {
+            try await insert(deployment: deployment, mode: mode, details: details, identity: nil, in: $0)
         }
-        return id
+    }
+
+    /// Creates the next session of a signed-in customer. If another device has just done so, returns that one's id.
+    /// - Parameter previous: the customer's newest session, as the caller has read it.
+    func create(
+        for identity: SignedIdentity, after previous: String?, deployment: String, mode: WebDeployment.Mode,
+        details: VisitorDetails
+    ) async throws -> String {
+        try await services.database.transaction { transaction in
+            try await transaction.lock("web-subject/\(identity.subject)")
+            if let newest = try await newest(of: identity, mode: mode, in: transaction), newest != previous {
+                return newest
+            }
+            return try await insert(
+                deployment: deployment, mode: mode, details: details.vouched(by: identity), identity: identity,
+                in: transaction)
+        }
+    }
+
+    /// Returns the id of a signed-in customer's newest session, which may have expired.
+    func newest(
+        of identity: SignedIdentity, mode: WebDeployment.Mode, in database: some SQLExecutor
+    ) async throws -> String? {
+        try await database.query(
+            """
+            SELECT id FROM web_sessions WHERE subject = \(identity.subject) AND mode = \(mode.rawValue)
+            ORDER BY signed_at DESC LIMIT 1
+            """
+        ).first?.get("id")
+    }
+
+    /// Gives a guest's session to a signed-in customer, or updates the details of the customer's own.
+    func assign(_ session: VisitorSession, to identity: SignedIdentity) async throws {
+        let details = try session.details.vouched(by: identity).json().encodedText
+        try await services.database.query(
+            """
+            UPDATE web_sessions SET subject = \(identity.subject), external_id = \(identity.externalID),
+                visitor = \(details), confirmed_email = NULL, signed_at = coalesce(signed_at, \(services.now))
+            WHERE id = \(session.id) AND (subject IS NULL OR subject = \(identity.subject))
+            """)
+    }
+
+    func session(of conversation: String) async throws -> VisitorSession? {
+        let rows = try await services.database.query(
+            "SELECT session FROM web_conversations WHERE conversation = \(conversation)")
+        guard let row = rows.first else { return nil }
+        return try await load(row.get("session"))
     }
 
     /// Returns nil if the session has expired.
@@ -64,7 +128,7 @@ struct VisitorSessions: Sendable {
             let conversation = try await services.cluster.client(forChannel: WebChat.channel).conversationIfPresent(
                 last)
         else { return nil }
-        let expiry = (conversation.endedAt ?? services.now) + Self.viewWindow
+        let expiry = (conversation.endedAt ?? services.now) + session.viewWindow
         guard services.now < expiry else { return nil }
         try await services.database.query("UPDATE web_sessions SET expires_at = \(expiry) WHERE id = \(id)")
         return try await load(id)
@@ -108,11 +172,13 @@ struct VisitorSessions: Sendable {
         return lines
     }
 
-    func markSeen(_ ids: [String]) async throws {
+    /// - Parameter hasLeft: whether their last socket is closing.
+    func markSeen(_ ids: [String], hasLeft: Bool = false) async throws {
+        let leftAt: Date? = hasLeft ? services.now : nil
         // Locked in order, because several instances can hold sockets of the same sessions.
         try await services.database.query(
             """
-            UPDATE web_sessions SET seen_at = \(services.now)
+            UPDATE web_sessions SET seen_at = \(services.now), left_at = \(leftAt)
             WHERE id IN (SELECT id FROM web_sessions WHERE id = ANY(\(ids)) ORDER BY id FOR NO KEY UPDATE)
             """)
     }
@@ -135,11 +201,31 @@ struct VisitorSessions: Sendable {
         try await transaction.query("DELETE FROM web_sessions WHERE id = \(id)")
     }
 
+    private func insert(
+        deployment: String, mode: WebDeployment.Mode, details: VisitorDetails, identity: SignedIdentity?,
+        in transaction: Transaction
+    ) async throws -> String {
+        let id = Signer.randomID()
+        let now = services.now
+        let signedAt: Date? = identity == nil ? nil : now
+        try await transaction.query(
+            """
+            INSERT INTO web_sessions
+                (id, deployment, mode, visitor, seen_at, expires_at, subject, external_id, signed_at)
+            VALUES (\(id), \(deployment), \(mode.rawValue), \(try details.json().encodedText), \(now),
+                \(now + Self.viewWindow), \(identity?.subject), \(identity?.externalID), \(signedAt))
+            """)
+        try await services.jobs.schedule(Self.expiryKind, key: id, at: now + Self.viewWindow, in: transaction)
+        return id
+    }
+
     private func load(_ id: String) async throws -> VisitorSession? {
         let rows = try await services.database.query(
             """
             SELECT *, visitor AS details, to_json(ARRAY(
-                SELECT conversation FROM web_conversations WHERE session = \(id) ORDER BY id)) AS conversations
+                SELECT conversation FROM web_conversations WHERE session = \(id) ORDER BY id)) AS conversations,
+                (SELECT segment FROM web_ratings JOIN web_conversations USING (conversation) WHERE session = \(id)
+                    ORDER BY web_conversations.id DESC, updated DESC LIMIT 1) AS rated_segment
             FROM web_sessions WHERE id = \(id)
             """)
         return try rows.first?.decode(VisitorSession.self)

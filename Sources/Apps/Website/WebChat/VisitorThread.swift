@@ -71,9 +71,12 @@ struct VisitorThread: Sendable {
 
     /// Reports that the visitor has received or read the conversation up to this message.
     func report(_ progress: DeliveryReport.Progress, upTo message: MessageID) async throws {
+        try await report(DeliveryReport(progress, includeEarlier: true), of: message)
+    }
+
+    func report(_ report: DeliveryReport, of message: MessageID) async throws {
         do {
-            try await cluster.reportDelivery(
-                DeliveryReport(progress, includeEarlier: true), of: message.number, in: message.conversation)
+            try await cluster.reportDelivery(report, of: message.number, in: message.conversation)
         } catch let error as TandemError where error.status == 404 || error.status == 422 {
             // The conversation was erased or deleted, or the cluster's version floor has no delivery states yet.
         }
@@ -112,6 +115,9 @@ struct VisitorThread: Sendable {
     func status(of visitor: ChatVisitor) async throws -> WidgetStatus {
         var status = WidgetStatus(token: try visitor.token.text(services))
         if visitor.stored == nil { status.degraded = true }
+        if let stored = visitor.stored, stored.deployment.mailbox != nil, stored.session.mailAddress != nil {
+            status.mailsReplies = true
+        }
         guard let id = visitor.conversations.last else { return status }
         let marks = try await services.ifDatabaseAvailable { try await ReadMarks.of(id, services) }
         if marks == nil { status.degraded = true }
@@ -123,6 +129,9 @@ struct VisitorThread: Sendable {
         status.position = conversation?.position
         status.waitSeconds = conversation?.ewt.flatMap { Int(exactly: $0.seconds.rounded()) }
         if status.state != .ended { status.agentName = try await name(ofAgent: conversation?.owner) }
+        if let stored = visitor.stored, stored.deployment.askRating, let segment = conversation?.segmentToRate {
+            status.rating = stored.session.ratedSegment == segment.id ? .given : .wanted
+        }
         return status
     }
 
@@ -164,6 +173,10 @@ struct VisitorThread: Sendable {
         let program = try await flows.usableProgram(
             referral?.target.map(\.flow) ?? deployment.flow, for: deployment.division)
         var request = Self.request(for: visitor, referral)
+        if session.subject != nil {
+            request.customer = try await contact(of: session)
+            request.customerUnverified = false
+        }
         if program != nil { request.lease = FlowChannel.lease }
         let conversation: Conversation
         do {
@@ -188,6 +201,20 @@ struct VisitorThread: Sendable {
         }
         try await sessions.add(conversation.id, to: session, line: deployment.hoursServiceLine, referral)
         return conversation.id
+    }
+
+    /// Returns the identifiers of a signed-in customer.
+    func contact(of session: VisitorSession) async throws -> NewConversation.Contact {
+        guard let email = session.details.email else {
+            return .init(externalId: session.externalId ?? session.subject.map { "web-\($0.prefix(32))" })
+        }
+        // In messaging, the cluster looks for an address only if there is no id.
+        if session.mode == .messaging, let id = session.externalId,
+            try await cluster.customers(with: .externalId(id)).isEmpty
+        {
+            return .init(email: email)
+        }
+        return .init(email: email, externalId: session.externalId)
     }
 
     /// Marks the messages of flows among those of one conversation.
@@ -270,7 +297,7 @@ struct VisitorThread: Sendable {
             time: message.time, attachments: attachments, quickReplies: message.quickReplies, cards: message.cards)
     }
 
-    private func name(ofAgent id: String?) async throws -> String? {
+    func name(ofAgent id: String?) async throws -> String? {
         guard let id else { return nil }
         return try await agentNames.value(for: id, now: services.now) {
             do {

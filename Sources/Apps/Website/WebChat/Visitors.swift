@@ -63,6 +63,7 @@ package struct Visitors: Sendable {
             throw Problem(
                 401, "token-expired", "The token has expired", "The widget token has expired. Start a new session.")
         }
+        if let end = token.verifiedUntil, end <= services.now { throw SignedIdentity.expired }
         try requestsBySession.take(token.session, now: services.now)
     }
 
@@ -74,11 +75,13 @@ package struct Visitors: Sendable {
             found = try await sessions.find(token.session)
         }
         guard let session = found else { throw Self.sessionExpired }
-        return try await visitor(of: session)
+        return try await visitor(of: session, with: token)
     }
 
     /// Adds the session's present deployment.
-    func visitor(of session: VisitorSession) async throws -> Visitor {
+    func visitor(of session: VisitorSession, with token: VisitorToken) async throws -> Visitor {
+        // A guest's token ends when a signed-in customer takes the session over.
+        guard session.subject == nil || token.verifiedUntil != nil else { throw Self.sessionExpired }
         guard let deployment = try await deployments.document(session.deployment) else {
             throw Problem.notFound("web deployment '\(session.deployment)'")
         }

@@ -1,12 +1,15 @@
 import AppCore
+import Database
 import MessageStore
 import Reporting
 
 /// Live chat and web messaging through the widget.
-package enum WebChat: ServiceLineSource {
+package enum WebChat: ServiceLineSource, TimelineSource {
     package static let name = "webChat"
     package static let storedData: [DataKind] = [
-        .working.tables("web_sessions", "web_conversations", bound: "Until the widget's session expires")
+        .working.tables(
+            "web_sessions", "web_conversations", "web_confirmations", bound: "Until the widget's session expires"),
+        .withConversation("web_ratings"),
     ]
     package static let permissions = [Permission.manageDeployments]
     package static let migrations = [
@@ -29,6 +32,39 @@ package enum WebChat: ServiceLineSource {
         """,
         "CREATE INDEX web_conversations_by_conversation ON web_conversations (conversation)",
         "ALTER TABLE web_conversations ADD COLUMN service_line text",
+        """
+        ALTER TABLE web_sessions ADD COLUMN left_at timestamptz, ADD COLUMN subject text, ADD COLUMN external_id text,
+            ADD COLUMN signed_at timestamptz, ADD COLUMN confirmed_email text, ADD COLUMN mail_stopped boolean;
+        ALTER TABLE web_conversations ADD COLUMN mailed integer;
+        CREATE TABLE web_confirmations (
+            id text PRIMARY KEY,
+            session text NOT NULL REFERENCES web_sessions ON DELETE CASCADE,
+            address text NOT NULL,
+            inbox text NOT NULL,
+            requested_at timestamptz NOT NULL
+        );
+        CREATE INDEX ON web_confirmations (session);
+        CREATE INDEX ON web_confirmations (inbox, requested_at);
+        CREATE TABLE web_ratings (
+            conversation text NOT NULL,
+            segment text NOT NULL,
+            division text NOT NULL,
+            queue text NOT NULL,
+            agent text NOT NULL,
+            media text NOT NULL,
+            score integer NOT NULL,
+            comment text,
+            began timestamptz NOT NULL,
+            updated timestamptz NOT NULL,
+            PRIMARY KEY (conversation, segment)
+        );
+        CREATE INDEX ON web_ratings (began);
+        CREATE INDEX ON web_ratings USING gist (tstzrange(began, updated, '[]')) WHERE updated - began > '1 hour';
+        """,
+        """
+        CREATE INDEX CONCURRENTLY IF NOT EXISTS web_sessions_by_subject ON web_sessions (subject, signed_at)
+        WHERE subject IS NOT NULL
+        """,
     ]
 
     /// The channel's name at the cluster. Conversation and thread ids derive from it, so it never changes.
@@ -37,6 +73,13 @@ package enum WebChat: ServiceLineSource {
     package static func declare(in declarations: inout Registry.Declarations) {
         declarations.provide((any RollbackRepair.Type).self, by: Self.self)
         declarations.provide((any ServiceLineSource.Type).self, by: Self.self)
+        declarations.provide((any TimelineSource.Type).self, by: Self.self)
+    }
+
+    package static func timeline(of conversation: String, in transaction: Transaction) async throws -> [TimelineEntry] {
+        try await RatingStore(database: transaction).ratings(of: conversation).map {
+            TimelineEntry("rated", at: $0.time, "The visitor rated % \($0.score) of 5", agent: $0.agent)
+        }
     }
 
     package static func serviceLines(of ids: [String], _ services: Services) async throws -> [String: String] {
@@ -58,7 +101,14 @@ package enum WebChat: ServiceLineSource {
         registry.add(deployments)
         registry.routes += WidgetRoutes(access: access, direct: direct, sessions: sessions, thread: thread).routes
         registry.sockets.append(SocketRoute("/widget/events", frames: WidgetSocket.frames, handler: socket.serve))
-        registry.jobs += [timeouts.kind, sessions.expiryJob]
+        let mail = VisitorMail(services, deployments: deployments, sessions: sessions)
+        let unread = UnreadRepliesJob(mail: mail, thread: thread, presence: presence)
+        registry.routes += VisitorMailRoutes(mail: mail, visitors: access.visitors).routes
+        registry.routes += RatingRoutes(visitors: access.visitors, cluster: thread.cluster).routes
+        registry.routes.append(WebVisitor.route(mail, presence))
+        registry.jobs += [timeouts.kind, sessions.expiryJob, unread.kind, mail.confirmationJob]
+        registry.feedConsumers.append(UnreadRepliesConsumer(services: services))
+        RatingReports.register()
         registry.backgroundTasks += [access.standby.run, direct.messages.rebuildRows]
         registry.essentialTasks.append(presence.run)
     }

@@ -1,6 +1,7 @@
 import AppCore
 import FlowRuns
 import JSONDocuments
+import MessageStore
 import TandemSDK
 
 /// The settings of the widget on one site.
@@ -50,6 +51,23 @@ package struct WebDeployment: StandbyKind {
             .integer(20...3_600), title: "Disconnect timeout (seconds)",
             note: "A chat closes this long after the visitor has left the site.", standard: 60),
         "allowFiles": FieldRule(note: "Visitors may send files and images.", standard: true),
+        "fileTypes": FieldRule(
+            note: "The kinds of files that visitors may send.", standard: ["images", "documents", "video"],
+            count: 1...4, unique: ""),
+        "askRating": FieldRule(
+            title: "Ask for a rating", note: "Shown when a conversation with an agent has ended.", standard: false),
+        "mailbox": FieldRule(
+            .identifier, title: "Mailbox for unread replies",
+            note: "It mails unread replies to visitors whose address is confirmed.", references: "mailboxes"),
+        "cookieDomain": FieldRule(.text(1...253), note: "Keeps one chat across subdomains, as shop.example."),
+        "signedIdentity": FieldRule(
+            note: "The site may vouch for signed-in customers. Turning it off deletes both secrets.", standard: false),
+        "identitySecret": FieldRule(
+            .text(32...200), note: "The site's server signs identities with it.", widget: .signingSecret,
+            isSecret: true),
+        "secondIdentitySecret": FieldRule(
+            .text(32...200), note: "Also accepted, so that the site can change its secret without a gap.",
+            widget: .signingSecret, isSecret: true),
         "coBrowse": FieldRule(title: "Co-browse", note: "Lets visitors share the page with their agent."),
         "division": FieldRule(.identifier, note: "Limits it to the queues and service lines of this division."),
     ]
@@ -73,16 +91,26 @@ package struct WebDeployment: StandbyKind {
     let idleMessage: String
     let disconnectSeconds: Int
     let allowFiles: Bool
+    let fileTypes: [FileType.Group]
+    let askRating: Bool
+    let mailbox: String?
+    let cookieDomain: String?
+    let signedIdentity: Bool
+    let identitySecret: String?
+    let secondIdentitySecret: String?
     package let coBrowse: CoBrowseSettings?
     package let division: String?
 
     package var mediaType: String { mode.mediaType }
+    package var secretDestination: [String] { signedIdentity ? ["signedIdentity"] : [] }
+    var identitySecrets: [String] { signedIdentity ? [identitySecret, secondIdentitySecret].compactMap(\.self) : [] }
 
     package func problems() -> [FieldProblem] {
         SiteOrigins.problems(of: allowedOrigins)
             + SiteOrigins.problems(of: coBrowse?.assetOrigins ?? [], at: "/coBrowse/assetOrigins")
             + (color.fits(pattern: Self.colorPattern) ? [] : [FieldProblem("/color", "must be a colour as #2f5bea")])
             + topics.enumerated().flatMap { $1.problems(at: "/topics/\($0)") }
+            + SiteOrigins.problems(ofCookieDomain: cookieDomain, among: allowedOrigins)
     }
 
     package func problems(checkedWith services: Services) async throws -> [FieldProblem] {
@@ -93,7 +121,13 @@ package struct WebDeployment: StandbyKind {
                 "/topics/\(index)", queue: topic.queue, serviceLine: topic.serviceLine, language: topic.language,
                 skills: topic.skills?.map(\.skill) ?? [])
         }
-        return try await references.problems(flow: flow, at: "/flow")
+        var checks = KindChecks(services, division: division)
+        try await checks.expectDocument("mailboxes", mailbox, at: "/mailbox")
+        if let mailbox, checks.problems.isEmpty {
+            let canSend = try await services.customerMailer?.canSend(from: mailbox, services) ?? false
+            checks.expect(canSend, "/mailbox", "has no outgoing server")
+        }
+        return try await references.problems(flow: flow, at: "/flow") + checks.problems
     }
 }
 

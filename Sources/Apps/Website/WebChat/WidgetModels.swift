@@ -11,7 +11,10 @@ struct WidgetSettings: APIModel {
         let label: String
     }
 
-    static let rules = ["degraded": FieldRule(note: "True while the database is unavailable: no chat can start.")]
+    static let rules = [
+        "degraded": FieldRule(note: "True while the database is unavailable: no chat can start."),
+        "mailsReplies": FieldRule(note: "True if unread replies can be mailed."),
+    ]
 
     let mode: WebDeployment.Mode
     let title: String
@@ -28,6 +31,8 @@ struct WidgetSettings: APIModel {
     let maxMessageLength: Int
     let maxFileBytes: Int
     let fileExtensions: [String]
+    let cookieDomain: String?
+    let mailsReplies: Bool?
     let degraded: Bool?
 
     init(_ deployment: WebDeployment, isOpen: Bool, isDegraded: Bool) {
@@ -46,11 +51,13 @@ struct WidgetSettings: APIModel {
         coBrowse = deployment.coBrowse != nil
         maxMessageLength = NewWidgetMessage.lengthLimit
         maxFileBytes = Attachments.sizeLimit
-        fileExtensions = FileType.extensions
+        fileExtensions = FileType.extensions(of: deployment.fileTypes)
+        cookieDomain = deployment.cookieDomain
+        mailsReplies = deployment.mailbox == nil ? nil : true
     }
 }
 
-/// The visitor's own statements at the start of a session. None of them is verified.
+/// The visitor's own statements at the start of a session. Only `identity` is verified.
 struct VisitorDetails: APIModel {
     static let rules = [
         "topic": FieldRule(.identifier, note: "Required if the deployment has several."),
@@ -59,15 +66,26 @@ struct VisitorDetails: APIModel {
         "timeZone": FieldRule(.text(0...64), note: "The visitor's IANA zone. Flows ignore an unknown one."),
         "visit": FieldRule(.text(1...500), note: "The tracking script's token. With it the topic is optional."),
         "attributes": FieldRule(.text(0...500), note: "The site's own facts for the agent.", count: 0...20),
+        "identity": FieldRule(SignedIdentity.schema, note: "A signed identity. It replaces name and email."),
     ]
 
     let topic: String?
-    let name: String?
-    let email: String?
+    var name: String?
+    var email: String?
     let page: String?
     let timeZone: String?
     let attributes: [String: String]?
     let visit: String?
+    /// Never stored.
+    var identity: String?
+
+    func vouched(by identity: SignedIdentity) -> VisitorDetails {
+        var details = self
+        details.name = identity.name ?? name
+        details.email = identity.email
+        details.identity = nil
+        return details
+    }
 
     func problems() -> [FieldProblem] {
         guard let email = email?.trimmed, !email.isEmailAddress else { return [] }
@@ -76,7 +94,31 @@ struct VisitorDetails: APIModel {
 }
 
 struct WidgetSession: APIModel {
+    static let rules = [
+        "id": FieldRule(
+            note: "Present for a signed identity, whose session may exist already. The same on all devices.")
+    ]
+
     let token: String
+    var id: String?
+}
+
+struct WidgetIdentity: APIModel {
+    static let rules = [
+        "identity": FieldRule(SignedIdentity.schema, note: "A JSON Web Token that the site has signed with HS256."),
+        "guest": FieldRule(.text(1...8_000), note: "The token of a chat that this browser began before the sign-in."),
+    ]
+
+    let identity: String
+    let guest: String?
+}
+
+struct WidgetCustomer: APIModel {
+    static let rules = ["session": FieldRule(note: "The customer's newest session, if there is one.")]
+
+    let name: String?
+    let email: String?
+    let session: WidgetSession?
 }
 
 struct NewWidgetMessage: APIModel {
@@ -193,8 +235,14 @@ struct WidgetStatus: APIModel {
         case new, selfService, waiting, connected, held, ended
     }
 
+    enum Rating: String, Choice {
+        case wanted, given
+    }
+
     static let rules = [
         "agentRead": FieldRule(note: "The highest message number of the conversation that the agent has read."),
+        "rating": FieldRule(note: "Present once a conversation with an agent has ended, if the deployment asks."),
+        "mailsReplies": FieldRule(note: "True if unread replies go to a confirmed address."),
         "token": FieldRule(note: "Replaces the stored token."),
         "degraded": FieldRule(note: "True while the database is unavailable: only text passes, and read marks are 0."),
     ]
@@ -206,6 +254,8 @@ struct WidgetStatus: APIModel {
     var agentName: String?
     var agentRead = 0
     var customerRead = 0
+    var rating: Rating?
+    var mailsReplies: Bool?
     var token: String
     var degraded: Bool?
 }

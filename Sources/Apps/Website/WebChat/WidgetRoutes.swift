@@ -8,6 +8,7 @@ struct WidgetRoutes: Sendable {
     private let direct: DirectChat
     private let sessions: VisitorSessions
     private let thread: VisitorThread
+    private let signed: SignedSessions
     private let sessionsByAddress = RateLimiter(30, per: 300, of: "new chats from this address")
     private let messagesBySession = RateLimiter(60, per: 60, of: "messages")
     private let uploadsBySession = RateLimiter(20, per: 600, of: "uploads")
@@ -18,6 +19,7 @@ struct WidgetRoutes: Sendable {
         self.direct = direct
         self.sessions = sessions
         self.thread = thread
+        signed = SignedSessions(sessions: sessions, thread: thread)
     }
 
     var routes: [Route] {
@@ -34,6 +36,9 @@ struct WidgetRoutes: Sendable {
             Route(
                 .post, "/widget/deployments/{id}/sessions", "Start a visitor's session", access: site, statuses: [201],
                 handler: start),
+            Route(
+                .post, "/widget/deployments/{id}/identity", "Find the session of a signed-in customer", access: site,
+                handler: identify),
             Route(
                 .post, "/widget/messages", "Send a visitor's message", access: visitor, statuses: [201], handler: send),
             Route(
@@ -65,6 +70,7 @@ struct WidgetRoutes: Sendable {
     @Sendable private func start(
         _ call: Call, _ deployment: WebDeployment, _ details: VisitorDetails
     ) async throws -> WidgetSession {
+        let identity = try details.identity.map { try verify($0, deployment, call) }
         let topics = deployment.topics.map(\.id)
         guard details.topic.map(topics.contains) ?? (topics.count == 1 || details.visit != nil) else {
             throw Problem.invalid("/topic", "must be one of \(topics.joined(separator: ", "))")
@@ -73,11 +79,40 @@ struct WidgetRoutes: Sendable {
         // Attempts during an outage must not use up the limit.
         guard call.services.hasDatabase else { throw Problem.chatDelayed("A new chat") }
         try sessionsByAddress.take("\(call["id"]) \(call.client)", now: call.services.now)
-        let id = try await sessions.create(deployment: call["id"], mode: deployment.mode, details: details)
+        guard let identity else {
+            let id = try await sessions.create(deployment: call["id"], mode: deployment.mode, details: details)
+            return try session(id, conversations: [], identity: nil, call)
+        }
+        let id = try await signed.start(for: identity, deployment: call["id"], mode: deployment.mode, details: details)
+        return try session(id, conversations: [], identity: identity, call)
+    }
+
+    @Sendable private func identify(
+        _ call: Call, _ deployment: WebDeployment, _ input: WidgetIdentity
+    ) async throws -> WidgetCustomer {
+        let identity = try verify(input.identity, deployment, call)
+        guard call.services.hasDatabase else { throw Problem.chatDelayed("Signing in") }
+        let guest = input.guest.flatMap {
+            call.services.signer.verify($0, for: VisitorToken.purpose, as: VisitorToken.self)
+        }
+        let isUsable = guest.map { $0.deployment == call["id"] && call.services.now < $0.expires } ?? false
+        let found = try await signed.resume(identity, mode: deployment.mode, guest: isUsable ? guest?.session : nil)
+        return WidgetCustomer(
+            name: identity.name, email: identity.email,
+            session: try found.map { try session($0.id, conversations: $0.conversations, identity: identity, call) })
+    }
+
+    private func verify(_ text: String, _ deployment: WebDeployment, _ call: Call) throws -> SignedIdentity {
+        try SignedIdentity(text, for: call["id"], secrets: deployment.identitySecrets, now: call.services.now)
+    }
+
+    private func session(
+        _ id: String, conversations: [String], identity: SignedIdentity?, _ call: Call
+    ) throws -> WidgetSession {
         let token = VisitorToken(
-            session: id, deployment: call["id"], origin: call.request.headers[.origin], conversations: [],
-            now: call.services.now)
-        return WidgetSession(token: try token.text(call.services))
+            session: id, deployment: call["id"], origin: call.request.headers[.origin], conversations: conversations,
+            verifiedUntil: identity?.expires, now: call.services.now)
+        return WidgetSession(token: try token.text(call.services), id: identity == nil ? nil : id)
     }
 
     @Sendable private func send(
@@ -122,6 +157,7 @@ struct WidgetRoutes: Sendable {
         guard visitor.deployment.allowFiles else { throw Problem.forbidden("This chat does not accept files.") }
         try uploadsBySession.take(visitor.session.id, now: call.services.now)
         try uploadsByAddress.take(call.client, now: call.services.now)
-        return try await Attachments(call.services).upload(call, owner: visitor.session.fileOwner, client: call.client)
+        return try await Attachments(call.services).upload(
+            call, owner: visitor.session.fileOwner, client: call.client, allowing: visitor.deployment.fileTypes)
     }
 }

@@ -8,7 +8,13 @@ import Synchronization
 struct WidgetSocket: Sendable {
     /// The subscription to the session's current conversation.
     private final class Current: Sendable {
+        let session: String
         let state = Mutex<(conversation: String, subscription: Hub.Subscription)?>(nil)
+        let hasEnded = Mutex(false)
+
+        init(session: String) { self.session = session }
+
+        var openConversation: String? { hasEnded.withLock { $0 } ? nil : state.withLock { $0?.conversation } }
     }
 
     /// The deployment's allowed origins when the socket was admitted.
@@ -17,7 +23,7 @@ struct WidgetSocket: Sendable {
     }
 
     enum Hint: String, Choice {
-        case ready, messages, status, typing, pushing, markFailed
+        case ready, messages, status, typing, pushing, markFailed, redacted
     }
 
     static var frames: SocketFrames {
@@ -41,14 +47,18 @@ struct WidgetSocket: Sendable {
         var messages = socket.messages.makeAsyncIterator()
         guard let hello = await messages.next() else { return }
         let token = try access.visitors.verify(hello["type"] == "hello" ? hello["token"]?.text : nil, call)
-        let current = Current()
+        let current = Current(session: token.session)
         let admission = Admission()
         let push = hello["push"]?.flag == true ? makePush(token, call, admission, socket) : nil
         let subscription = services.hub.subscribe(to: VisitorSession.topic(token.session)) { update in
+            if case .signal(let signal) = update, signal == VisitorSession.change(token.session) {
+                return socket.announceStatus(push)
+            }
             // After a reset the session may have a conversation that this socket missed; reconnecting finds it.
             guard case .signal(let signal) = update, let conversation = signal.details["id"] else {
                 return socket.close(for: Problem.unavailable("Events were missed."))
             }
+            current.hasEnded.withLock { $0 = false }
             follow(conversation, current, socket, push, replacing: true)
             socket.send(hint: Hint.messages)
             socket.announceStatus(push)
@@ -60,7 +70,7 @@ struct WidgetSocket: Sendable {
         if let conversation = visitor.conversations.last {
             follow(conversation, current, socket, push, replacing: false)
         }
-        try await presence.connected(visitor) {
+        try await presence.connected(visitor, openConversation: { current.openConversation }) {
             if push != nil { socket.send(hint: Hint.pushing) }
             socket.send(hint: Hint.ready)
             var typing = RateLimit(count: 10, seconds: 10)
@@ -94,14 +104,21 @@ struct WidgetSocket: Sendable {
     private func follow(
         _ conversation: String, _ current: Current, _ socket: WebSocket, _ push: WidgetPush?, replacing: Bool
     ) {
-        let subscription = services.hub.subscribe(to: Hub.topic(conversation: conversation)) { update in
+        let subscription = services.hub.subscribe(to: Hub.topic(conversation: conversation)) { [weak current] update in
             switch update {
+            case .event(let event) where event.type == "com.tandem.conversation.redacted.v1":
+                socket.send(hint: Hint.redacted)
             case .event(let event) where event.concernsMessage:
                 guard let number = event.postedNumber else { return }
                 if push?.messages.add(MessageID(conversation: conversation, number: number)) != true {
                     socket.send(hint: Hint.messages)
                 }
-            case .event: socket.announceStatus(push)
+            case .event(let event):
+                if event.type == "com.tandem.conversation.ended.v1" { current?.hasEnded.withLock { $0 = true } }
+                socket.announceStatus(push)
+            case .signal(let signal) where VisitorPresence.isDeparture(signal):
+                guard let session = current?.session, presence.isConnected(session) else { return }
+                Task { await presence.confirm(session, in: conversation) }
             case .signal(let signal) where signal.details["from"] == "agent":
                 if signal.name == ConversationSignal.typing.rawValue { return socket.send(hint: Hint.typing) }
                 guard push != nil, let marks = ReadMarks(signal) else { return socket.announceStatus(push) }

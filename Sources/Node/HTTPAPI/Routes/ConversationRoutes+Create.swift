@@ -44,7 +44,7 @@ extension ConversationRoutes {
         try NewConversationBody.checkIdentifiers(in: request.body)
         let input = NewConversationBody(body: request.body, medium: medium, now: services.now, zones: services.zones)
         if input.isAutomated { try services.require(.v24, for: "automated outbound conversations") }
-        let isUnverified = request.body["customerUnverified"]?.flag == true
+        let isUnverified = request.body["customerUnverified"]?.flag
         let lease = try LeaseRoutes.requested(by: request, services)
         var creation = ConversationRequest(
             client: principal.subject, idempotencyKey: request.idempotencyKey, call: request.context(keyed: true))
@@ -63,7 +63,9 @@ extension ConversationRoutes {
                 by: principal.isOnlyAgent ? principal.agent : nil)
             work.lease = lease
             work.isAutomated = input.isAutomated
-            if isUnverified { work.markUnverified(at: services.node.format) }
+            if isUnverified == true { work.markUnverified(at: services.node.format) }
+            // A conversation of the widget is unverified unless the request says otherwise.
+            if isUnverified == false, work.isUnverified, services.node.format >= .v25 { work.verification = .confirmed }
             return work
         }
         let country = services.configurationCache.current.country(ofLine: request.body["serviceLine"]?.text)

@@ -10,7 +10,7 @@ package enum TabHint: String, Choice {
 /// The signals on a conversation's topic. Each reaches the tabs that watch the conversation as a frame of its name.
 package enum ConversationSignal: String, Choice {
     case typing, read, note, channel, spoken, recording, guidance, assist, cobrowse, cobrowseFrames, cobrowsePointer
-    case labels
+    case labels, visitor
 
     package func on(_ conversation: String, _ details: [String: String] = [:]) -> Signal {
         Signal(rawValue, on: Hub.topic(conversation: conversation), details)
@@ -22,6 +22,7 @@ package enum ConversationSignal: String, Choice {
         case .typing: [from, .optional("agent", .identifier)]
         case .read: [from, .optional("marks", .anything, "The read marks, after `push`.")]
         case .cobrowse: [from]
+        case .visitor: [.optional("presence", .choice(["present", "away"]), "Without it, read the visitor again.")]
         case .cobrowsePointer: [.required("x", .text(1...8)), .required("y", .text(1...8))]
         case .note, .channel, .spoken, .recording, .guidance, .assist, .cobrowseFrames, .labels: []
         }

@@ -22,7 +22,7 @@ enum DevelopmentFileRoutes {
             let content = try await call.bytes(limit: sizeLimit)
             let file = DevelopmentFile(
                 id: Signer.randomID(), name: name,
-                contentType: try FileType.of(name: name, content: content, allowsMedia: true).contentType,
+                contentType: try FileType.of(name: name, content: content).contentType,
                 size: content.count)
             try await services.database.transaction { transaction in
                 try await DevelopmentFileStore(services, in: transaction).add(file, owner: user.id)

@@ -1,0 +1,24 @@
+import AppCore
+import Channels
+import MessageStore
+
+extension Mail: CustomerMailer {
+    package static func canSend(from mailbox: String, _ services: Services) async throws -> Bool {
+        try await ConfigurationStore<Mailbox>(services).document(mailbox)?.smtp != nil
+    }
+
+    package static func send(
+        _ text: String, subject: String, to address: String, from mailbox: String, id: String, _ services: Services
+    ) async throws -> String? {
+        guard let address = Mailbox.normalized(address) else { return "The address is not valid." }
+        guard try await Consents(services).state(of: address, on: Mailbox.channel) != .optedOut else {
+            return ChannelFailure.optedOut.description
+        }
+        do {
+            try await StaffMail.send(text, subject: subject, to: address, from: mailbox, id: id, services)
+            return nil
+        } catch ChannelFailure.rejected(let reason) {
+            return reason
+        }
+    }
+}
