@@ -15,6 +15,8 @@ interface Problem {
 /** A refused or failed request. Status 0 means that no response arrived, so the outcome is unknown. */
 export class ApiError extends Error {
   readonly isOverload: boolean;
+  /** Whether a new signed identity may help. */
+  readonly refusesIdentity: boolean;
   readonly refusedFields: string[];
 
   constructor(
@@ -25,6 +27,7 @@ export class ApiError extends Error {
     super(status === 503 ? texts.serviceDown : (problem.detail ?? problem.title ?? texts.unreachable));
     this.refusedFields = problem.errors?.map(({ pointer }) => pointer) ?? [];
     this.isOverload = problem.type === "overloaded";
+    this.refusesIdentity = problem.type === "identity-expired" || problem.type === "invalid-identity";
     if (this.isOverload) this.message = texts.busy;
   }
 

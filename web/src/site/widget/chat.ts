@@ -1,6 +1,6 @@
 import { type Api, ApiError, reasonOf } from "./api";
 import { compare, type Identity, identityOf } from "./logic/identity";
-import { lengthRefusal, maxPageLength, outboxRefusal } from "./logic/limits";
+import { lengthRefusal, outboxRefusal } from "./logic/limits";
 import { acknowledge, newEntry, nextToSend, notInThread, type Outgoing } from "./logic/outbox";
 import { randomId } from "./logic/randomId";
 import { newStatus, type Screen, screen } from "./logic/screen";
@@ -9,6 +9,8 @@ import type { Choice, Message, Settings, Status, Visitor } from "./protocol";
 import { RetryingTask } from "./retryingTask";
 import type { Draft, SavedState } from "./savedState";
 import { Session } from "./session";
+import { requestSession } from "./sessionRequest";
+import type { SignIn } from "./signIn";
 import { withDetails } from "./siteApi";
 import { texts } from "./texts";
 
@@ -18,6 +20,8 @@ const anonymousDraftMs = 15 * 60_000;
 /** The state of the widget and the visitor's actions on it. The views render it after each `onChange`. */
 export class Chat {
   session?: Session;
+  /** The state of the signed-in user, or else the guest's. */
+  saved: SavedState;
   /** Details for the next session, from the form or from the site. */
   visitor: Visitor = {};
   /** Rises whenever another person may have taken over. The views then drop what was entered in them. */
@@ -37,9 +41,10 @@ export class Chat {
     public settings: Settings,
     private readonly deploymentPath: string,
     private readonly api: Api,
-    private readonly saved: SavedState,
+    readonly signIn: SignIn,
     private readonly onChange: () => void,
   ) {
+    this.saved = signIn.saved;
     this.adoptSavedSession();
     this.sender.run();
   }
@@ -47,6 +52,11 @@ export class Chat {
   applySettings(settings: Settings): void {
     this.settings = settings;
     if (this.session && !settings.degraded) this.saved.settings = settings;
+  }
+
+  /** The settings without the questions that a signed identity answers. */
+  get formSettings(): Settings {
+    return this.isSignedIn ? { ...this.settings, askName: false, askEmail: false } : this.settings;
   }
 
   get status(): Status {
@@ -58,12 +68,13 @@ export class Chat {
   }
 
   get unread(): Message[] {
-    return this.session?.isLoaded ? unread(this.messages, this.status, this.saved.readId) : [];
+    return this.sessionState === "loaded" ? unread(this.messages, this.status, this.saved.readId) : [];
   }
 
   get screen(): Screen {
     return screen({
-      settings: this.settings,
+      settings: this.formSettings,
+      isSignInRefused: this.signIn.refusal !== undefined,
       session: this.sessionState,
       status: this.status,
       hasMessages: this.messages.length + this.saved.outbox.length > 0,
@@ -136,7 +147,8 @@ export class Chat {
   startAs(details: Visitor): Promise<Session> {
     this.visitor = { ...this.visitor, ...details };
     const { author } = this.saved;
-    if (author && compare(author, identityOf(this.visitor)) !== "same") this.editDraft({ text: "" });
+    if (author && !this.isSignedIn && compare(author, identityOf(this.visitor)) !== "same")
+      this.editDraft({ text: "" });
     return this.start();
   }
 
@@ -148,7 +160,7 @@ export class Chat {
 
   /** Whether `end` deletes unsent text, because nothing would tell its author from the next visitor. */
   get endDiscardsUnsent(): boolean {
-    return this.settings.mode === "chat" && !this.saved.author;
+    return this.settings.mode === "chat" && !this.saved.author && !this.isSignedIn;
   }
 
   async end(): Promise<void> {
@@ -221,6 +233,7 @@ export class Chat {
     const isOver = this.hasExpired || this.screen.stage === "ended";
     const isAbandoned = isOver && this.endDiscardsUnsent && Date.now() - time > anonymousDraftMs;
     this.saved.clear(["account", "author"]);
+    if (this.isSignedIn) this.saved.leftKey = this.session?.key;
     if (!isAbandoned) this.saved.draft = { text: unsent.map(({ text }) => text).join("\n"), files: [], time };
     this.adoptSavedSession();
   }
@@ -241,11 +254,17 @@ export class Chat {
   /** Catches up after the tab or the network has been away. */
   refresh(): void {
     this.session?.refresh();
+    if (!this.session || this.screen.stage === "ended") this.signIn.refresh();
     this.sender.run();
   }
 
   /** Follows the saved session, which another tab may have created or left. */
   adoptSavedSession(): void {
+    if (this.saved !== this.signIn.saved) {
+      this.saved = this.signIn.saved;
+      this.clearEntries();
+      queueMicrotask(() => this.sender.run());
+    }
     const key = this.saved.session?.key;
     if (key !== this.session?.key) {
       if (this.session && (this.hasExpired || this.status.state !== "new")) this.clearEntries();
@@ -263,6 +282,10 @@ export class Chat {
     this.session?.close();
   }
 
+  private get isSignedIn(): boolean {
+    return this.signIn.user !== undefined;
+  }
+
   private get messages(): Message[] {
     return this.session?.messages ?? [];
   }
@@ -272,6 +295,7 @@ export class Chat {
   }
 
   private get sessionState(): "none" | "loading" | "loaded" {
+    if (this.signIn.isPending) return "loading";
     if (!this.session) return "none";
     return this.session.isLoaded ? "loaded" : "loading";
   }
@@ -307,34 +331,30 @@ export class Chat {
   }
 
   private async createSession(): Promise<Session> {
-    // The query and the fragment are left out because they often hold secrets.
-    const page = (location.origin + location.pathname).slice(0, maxPageLength);
     const visit = this.offer ?? window.TandemTracking?.visitToken();
-    const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
-    const json = { ...this.visitor, page, attributes: this.attributes, visit };
+    const details = { ...this.visitor, attributes: this.attributes, visit };
     const { generation } = this;
-    const create = (json: object) =>
-      this.api.call<{ token: string }>(`${this.deploymentPath}/sessions`, { method: "POST", json });
-    const { token } = await create({ ...json, timeZone }).catch((error: unknown) => {
-      // Release 5f47f1c does not know the field.
-      if (error instanceof ApiError && error.refusedFields.includes("/timeZone")) return create(json);
-      throw error;
-    });
+    const { token, id } = await this.signIn.renewing(() =>
+      requestSession(this.api, this.deploymentPath, { ...details, identity: this.signIn.identity }),
+    );
     if (generation !== this.generation) throw new Error("The visitor signed out while the session was starting.");
     // Another tab may have created a session in the meantime.
     if (this.session) return this.session;
-    const key = randomId();
+    const key = id ?? randomId();
+    this.saved.leftKey = undefined;
     this.saved.session = { key, token };
     this.saved.settings = this.settings;
-    this.saved.author = identityOf(json);
+    this.saved.author = identityOf(details);
     this.saveAccount();
-    return this.openSession(key, true);
+    // A signed-in user may have begun this session on another device.
+    return this.openSession(key, !id);
   }
 
   private openSession(key: string, isNew: boolean): Session {
     const listener = {
       onChange: () => this.changed(),
       onConnected: () => this.sender.run(),
+      renewing: this.signIn.renewing.bind(this.signIn),
       onExpired: (session: Session) => {
         if (session !== this.session) return;
         this.hasExpired = true;

@@ -1,14 +1,13 @@
-import { type Api, ApiError, report } from "./api";
+import { type Api, report } from "./api";
 import type { BrowserStorage } from "./browserStorage";
 import type { Chat } from "./chat";
 import { type CoBrowseHost, type CoBrowseScript, type Invitation, scriptKey, sharingKey } from "./coBrowseHost";
+import { loadScript } from "./loadScript";
 import { palette } from "./logic/color";
 import type { Status } from "./protocol";
 import { RetryingTask } from "./retryingTask";
 import { texts } from "./texts";
 import { button } from "./view/dom";
-
-const ownScript = document.currentScript as HTMLScriptElement;
 
 /** Loads cobrowse.js when an agent asks, when the visitor has a code, or when the page before was shared. */
 export class CoBrowseLoader {
@@ -70,17 +69,9 @@ export class CoBrowseLoader {
   }
 
   private load(): Promise<CoBrowseScript> {
-    this.script ??= new Promise((resolve, reject) => {
-      const element = document.createElement("script");
-      element.src = new URL("cobrowse.js", ownScript.src).href;
-      element.nonce = ownScript.nonce;
-      element.onload = () => resolve(Reflect.get(window, scriptKey)(this.host));
-      element.onerror = () => {
-        this.script = undefined;
-        element.remove();
-        reject(new ApiError(0));
-      };
-      document.head.append(element);
+    this.script ??= loadScript<CoBrowseScript>("cobrowse.js", scriptKey, this.host).catch((error: unknown) => {
+      this.script = undefined;
+      throw error;
     });
     return this.script;
   }

@@ -31,8 +31,8 @@ function parseFrame(data: unknown): ServerFrame | null {
 /** The session's WebSocket. It reconnects with back-off until it is closed. */
 export class EventSocket {
   isDown = false;
+  isReady = false;
   private socket?: WebSocket;
-  private isReady = false;
   private isClosed = false;
   private readonly heartbeat = new Heartbeat(() => this.send({ type: "pong" }));
   readonly pushes = new Pushes((frame) => this.send(frame));

@@ -45,7 +45,7 @@ function start(scriptUrl: string, deployment: string): void {
       return;
     }
     widget?.remove();
-    widget = new Widget({ api, settings, deploymentPath, storagePrefix, onOpen: () => settingsTask.run() });
+    widget = new Widget({ api, settings, deployment, deploymentPath, storagePrefix, onOpen: () => settingsTask.run() });
     // The site's calls stay queued for the widget that replaces a placeholder.
     if (!settings.isPlaceholder) publish(widget.siteApi);
   }
@@ -60,7 +60,13 @@ function start(scriptUrl: string, deployment: string): void {
   setInterval(refresh, refreshIntervalMs);
   document.addEventListener("visibilitychange", refresh);
   window.addEventListener("online", () => widget?.chat.refresh());
-  window.addEventListener("offline", () => widget?.chat.session?.networkLost());
+  // An open socket would keep the page out of the back-forward cache, and the visitor present for the agent.
+  for (const type of ["offline", "pagehide"]) window.addEventListener(type, () => widget?.chat.session?.networkLost());
+  window.addEventListener("pageshow", ({ persisted }) => {
+    if (!persisted) return;
+    widget?.chat.signIn.refresh();
+    widget?.chat.refresh();
+  });
 }
 
 const script = document.currentScript;
@@ -68,11 +74,13 @@ const loaded = Symbol.for("tandem-chat");
 if (!(script instanceof HTMLScriptElement) || !script.dataset.deployment) {
   report('load widget.js with a classic script tag that has a data-deployment="…" attribute.');
 } else if (loaded in window) {
-  report("widget.js is already loaded on this page.");
+  // Frameworks that replace the body run its scripts again, and the site may have queued further callbacks.
+  if (Reflect.get(window, loaded) !== script.dataset.deployment) report("this page already has another deployment.");
+  else if (window.TandemChat) publish(window.TandemChat);
 } else if (!("adoptedStyleSheets" in document)) {
   report("this browser is too old: it has no constructed stylesheets.");
 } else {
-  Reflect.set(window, loaded, true);
+  Reflect.set(window, loaded, script.dataset.deployment);
   const run = start.bind(null, script.src, script.dataset.deployment);
   if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", run);
   else run();

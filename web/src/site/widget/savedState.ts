@@ -4,6 +4,8 @@ import { inOrder, type Outgoing } from "./logic/outbox";
 import type { Settings, StoredFile } from "./protocol";
 
 const outboxPrefix = "outbox:";
+/** Starts the key of a session that came from a link in a mail. */
+export const linkKeyPrefix = "link-";
 
 export interface SavedSession {
   /** Identifies the session in this browser. The token cannot, because the server renews it. */
@@ -99,6 +101,34 @@ export class SavedState {
     this.storage.set("read", id);
   }
 
+  /** The id of the last reply for which a tab has played the sound. */
+  get rungId(): unknown {
+    return this.storage.get("rung");
+  }
+
+  set rungId(id: unknown) {
+    this.storage.set("rung", id);
+  }
+
+  /** The checksum of the signed-in user to whom this state belongs. `clear` keeps it. */
+  get owner(): number | undefined {
+    const value = this.storage.get("owner");
+    return typeof value === "number" ? value : undefined;
+  }
+
+  set owner(user: number | undefined) {
+    this.storage.set("owner", user);
+  }
+
+  /** The session that a signed-in user has left, and that the server may still name as the newest. */
+  get leftKey(): unknown {
+    return this.storage.get("left");
+  }
+
+  set leftKey(key: unknown) {
+    this.storage.set("left", key);
+  }
+
   /** The id of the last sensitive question. The server cannot mark it during an outage. */
   get sensitiveId(): unknown {
     return this.storage.get("sensitive");
@@ -123,7 +153,8 @@ export class SavedState {
   }
 
   clear(except: readonly string[] = []): void {
-    for (const key of this.storage.keys()) if (!except.includes(key)) this.storage.set(key, undefined);
+    for (const key of this.storage.keys())
+      if (key !== "owner" && !except.includes(key)) this.storage.set(key, undefined);
   }
 
   private identity(key: string): Identity | undefined {

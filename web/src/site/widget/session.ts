@@ -11,11 +11,15 @@ import type { SavedState } from "./savedState";
 const waitingPollMs = 5000;
 const typingShownMs = 5000;
 const typingIntervalMs = 2000;
+/** The socket of an ended chat stays open this long, because an agent may still redact a message. */
+const lingerMs = 10 * 60_000;
 
 export interface SessionListener {
   onChange(): void;
   onConnected(): void;
   onExpired(session: Session): void;
+  /** Runs a request, and repeats it after renewing a signed identity. */
+  renewing<Result>(request: () => Promise<Result>, onRenewed: () => void): Promise<Result>;
 }
 
 /** One visitor session: its thread and status, kept up to date through the socket. */
@@ -25,10 +29,12 @@ export class Session {
   isAgentTyping = false;
   private hasMessages: boolean;
   private hasStatus: boolean;
-  private isStale = false;
+  /** Counts the reasons to load all messages again, since the last such load began. */
+  private staleMarks = 0;
   private typingSentAt = 0;
   private typingTimer?: number;
   private pollTimer?: number;
+  private lingerTimer?: number;
   /** Whether a read mark has gone over the socket, which confirms none. */
   private hasUnconfirmedMark = false;
   private readonly socket: EventSocket;
@@ -78,6 +84,8 @@ export class Session {
 
   refresh(): void {
     this.socket.retryNow();
+    // Without a socket, a redaction goes unnoticed.
+    if (!this.socket.isReady) this.staleMarks += 1;
     this.messagesTask.run();
     this.reloadStatus();
   }
@@ -106,7 +114,15 @@ export class Session {
   }
 
   download(id: string): Promise<Blob> {
-    return this.api.download(`/files/${encodeURIComponent(id)}`, this.token);
+    return this.authorized(() => this.api.download(`/files/${encodeURIComponent(id)}`, this.token));
+  }
+
+  rate(score: number, comment?: string): Promise<void> {
+    return this.call("/rating", { method: "PUT", json: { score, comment } });
+  }
+
+  askForMail(email: string): Promise<void> {
+    return this.call("/mail-address", { method: "POST", json: { email } });
   }
 
   async end(): Promise<void> {
@@ -134,8 +150,7 @@ export class Session {
   close(): void {
     this.socket.close();
     for (const task of [this.messagesTask, this.statusTask, this.readTask, this.deliveryTask]) task.stop();
-    clearTimeout(this.pollTimer);
-    clearTimeout(this.typingTimer);
+    for (const timer of [this.pollTimer, this.typingTimer, this.lingerTimer]) clearTimeout(timer);
   }
 
   /** The current token. It is empty once the session has been replaced, so a late call cannot act on its successor. */
@@ -148,9 +163,14 @@ export class Session {
     return new RetryingTask(work, () => this.listener.onChange());
   }
 
-  private async call<Result>(path: string, request: Request = {}): Promise<Result> {
+  private call<Result>(path: string, request: Request = {}): Promise<Result> {
+    return this.authorized(() => this.api.call<Result>(path, { ...request, token: this.token }));
+  }
+
+  private async authorized<Result>(request: () => Promise<Result>): Promise<Result> {
     try {
-      return await this.api.call<Result>(path, { ...request, token: this.token });
+      // The socket still has the expired token, with which the server pushes no content.
+      return await this.listener.renewing(request, () => this.socket.drop());
     } catch (error) {
       if (error instanceof ApiError && error.endsSession) this.listener.onExpired(this);
       throw error;
@@ -159,6 +179,8 @@ export class Session {
 
   private receive(frame: ServerFrame): void {
     const { type } = frame;
+    if (type === "ready" || type === "redacted") this.staleMarks += 1;
+    if (type === "redacted") this.messagesTask.run();
     if (type === "ready") {
       this.refresh();
       this.listener.onConnected();
@@ -171,7 +193,7 @@ export class Session {
   }
 
   private receiveMessages(items: Message[]): void {
-    if (!this.isStale && continues(this.messages, items)) this.addMessages(items);
+    if (this.staleMarks === 0 && continues(this.messages, items)) this.addMessages(items);
     else this.messagesTask.run();
   }
 
@@ -197,27 +219,26 @@ export class Session {
   }
 
   private async loadMessages(): Promise<void> {
-    const isStale = this.isStale;
-    const last = isStale ? undefined : this.messages[this.messages.length - 1];
+    const { staleMarks } = this;
+    const last = staleMarks > 0 ? undefined : this.messages[this.messages.length - 1];
     const query = last ? `?after=${encodeURIComponent(last.id)}` : "";
     const { items } = await this.call<{ items: Message[] }>(`/messages${query}`);
-    if (isStale) {
-      this.messages = [];
-      this.isStale = false;
-    }
-    this.addMessages(items);
+    this.staleMarks -= staleMarks;
+    this.addMessages(items, staleMarks > 0);
   }
 
-  private addMessages(items: Message[]): void {
-    this.messages = append(this.messages, items);
+  private addMessages(items: Message[], replacesAll = false): void {
+    const known = new Set(this.messages.map(({ id }) => id));
+    const added = items.filter(({ id }) => !known.has(id));
+    this.messages = replacesAll ? items : append(this.messages, items);
     // A late page must not replace the mark of a newer question.
     const newest = this.messages[this.messages.length - 1]?.id;
     if (items.some(({ id, sensitive }) => sensitive && id === newest)) this.saved.sensitiveId = newest;
     this.hasMessages = true;
-    if (items.some((message) => message.from === "agent")) this.isAgentTyping = false;
+    if (added.some((message) => message.from === "agent")) this.isAgentTyping = false;
     this.listener.onChange();
     // This follows the rendering, whose read mark makes a delivery mark needless.
-    if (items.some((message) => message.from !== "customer")) queueMicrotask(() => this.deliveryTask.run());
+    if (added.some((message) => message.from !== "customer")) queueMicrotask(() => this.deliveryTask.run());
   }
 
   private async loadStatus(): Promise<void> {
@@ -238,14 +259,14 @@ export class Session {
       this.pollTimer = window.setTimeout(() => this.reloadStatus(), waitingPollMs);
     }
     if (hasJustEnded && this.options.isLiveChat) {
-      this.socket.close();
+      this.lingerTimer = window.setTimeout(() => this.socket.close(), lingerMs);
       this.messagesTask.run();
     }
   }
 
   /** Messages that were loaded during an outage lack the marks of flows, so all are loaded again. */
   private catchUp(): void {
-    this.isStale = true;
+    this.staleMarks += 1;
     this.messagesTask.run();
     this.listener.onConnected();
   }

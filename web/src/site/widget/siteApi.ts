@@ -1,5 +1,6 @@
 import { emailPattern, maxEmailLength, maxNameLength } from "./logic/limits";
 import type { Visitor } from "./protocol";
+import type { IdentitySource } from "./signIn";
 
 const maxAttributes = 20;
 const maxAttributeNameLength = 64;
@@ -9,12 +10,15 @@ export interface WidgetState {
   isAvailable: boolean;
   isOpen: boolean;
   unread: number;
+  /** Why the signed identity was refused, or could not be renewed. */
+  identityError?: string;
 }
 
 /** The JavaScript API for the embedding site, documented in docs/integrator/widget.md. */
 export interface SiteApi {
   open(): void;
   close(): void;
+  identify(identity: IdentitySource | null): Promise<void>;
   setVisitor(visitor: Visitor): void;
   setAttributes(attributes: Record<string, string | number | boolean | null>): void;
   coBrowse(): void;

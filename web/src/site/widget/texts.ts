@@ -6,6 +6,9 @@ export const texts = {
   minimise: "Minimise chat",
   dismissPreview: "Dismiss preview",
   loading: "Loading…",
+  titlePrefix: (unread: number): string => `(${unread}) New ${unread === 1 ? "message" : "messages"} · `,
+
+  options: "Options",
 
   name: "Name",
   email: "Email (optional)",
@@ -46,6 +49,7 @@ export const texts = {
   serviceDown: "We have a technical problem. Please try again shortly.",
   leaveMessage: (closedMessage: string): string => `${closedMessage}\nYou can still leave us a message.`,
   expired: "Your earlier conversation has expired. You can start a new one.",
+  signInRefused: "We could not confirm your sign-in, so your earlier messages are hidden. Sign in again to see them.",
   unreachable: "We could not reach the chat service. Check your connection and try again.",
 
   conversation: "Conversation",
@@ -76,6 +80,7 @@ export const texts = {
   message: "Message",
   placeholder: "Write a message…",
   send: "Send",
+  emoji: "Emoji",
   privateAnswer: "Private answer",
   privateHint: "Hidden from agents and from the chat history",
   tooLong: (length: number, limit: number): string =>

@@ -1,17 +1,18 @@
+import styles from "widget-styles.css";
 import { guardInputMethod } from "../../shared/ui/inputMethod";
 import type { Api } from "./api";
 import { BrowserStorage } from "./browserStorage";
 import { Chat } from "./chat";
 import { CoBrowseLoader } from "./coBrowseLoader";
+import { keepInPage } from "./hostKeeper";
 import { palette } from "./logic/color";
+import { randomId } from "./logic/randomId";
 import type { Settings } from "./protocol";
-import { SavedState } from "./savedState";
+import { ReplyAlert } from "./replyAlert";
+import { linkKeyPrefix, SavedState } from "./savedState";
+import { SessionCookie } from "./sessionCookie";
+import { SignIn } from "./signIn";
 import { callSite, type SiteApi, type WidgetState, withAttributes } from "./siteApi";
-import baseStyles from "./styles/base.css";
-import cardStyles from "./styles/cards.css";
-import inputStyles from "./styles/inputs.css";
-import panelStyles from "./styles/panel.css";
-import threadStyles from "./styles/thread.css";
 import { type ChatLink, chatLink, chatOpenEvent, publishChatLink } from "./trackingLink";
 import { element } from "./view/dom";
 import { Launcher } from "./view/launcher";
@@ -20,6 +21,7 @@ import { Panel } from "./view/panel";
 interface Options {
   api: Api;
   settings: Settings;
+  deployment: string;
   deploymentPath: string;
   storagePrefix: string;
   onOpen(): void;
@@ -36,48 +38,70 @@ export class Widget {
   private readonly tabStorage: BrowserStorage;
   private readonly signOuts: BroadcastChannel;
   private readonly subscribers = new Set<(state: WidgetState) => void>();
-  /** Some sites replace the whole body when they navigate. */
-  private readonly bodyObserver = new MutationObserver(() => {
-    if (!this.host.isConnected) document.body?.append(this.host);
-  });
+  private readonly signIn: SignIn;
+  private readonly cookie: SessionCookie;
+  private readonly alert: ReplyAlert;
+  private readonly stopKeeping: () => void;
+  /** The token from a link in a mail, until this browser's own session has loaded. */
+  private linkToken?: string;
   private publishedState = "";
   private isRenderQueued = false;
 
   constructor(private readonly options: Options) {
-    const { api, settings, deploymentPath, storagePrefix } = options;
+    const { api, settings, deployment, deploymentPath, storagePrefix } = options;
+    const siteStorage = (name: string): BrowserStorage => {
+      const storage = new BrowserStorage(`${storagePrefix}${name}:`, "site");
+      storage.watch(() => {
+        this.signIn.adopt();
+        this.chat.adoptSavedSession();
+      });
+      return storage;
+    };
     // A session keeps the mode in which it began, so it is left behind when the deployment's mode changes.
-    const storage = new BrowserStorage(`${storagePrefix}${settings.isPlaceholder ? "none" : settings.mode}:`, "site");
+    const mode = settings.isPlaceholder ? "none" : settings.mode;
+    const guest = new SavedState(siteStorage(mode));
+    this.cookie = new SessionCookie(`tandem_${mode}_${deployment}`, guest, siteStorage(`cookie-${mode}`));
+    if (settings.cookieDomain) this.cookie.sync(settings.cookieDomain);
+    this.signIn = new SignIn(api, deploymentPath, guest, new SavedState(siteStorage(`user-${mode}`)), {
+      onChange: () => this.chat.adoptSavedSession(),
+      onSignOut: (user) => {
+        this.announceSignOut(user);
+        if (this.signIn.user !== undefined) this.chat.adoptSignOut(undefined);
+      },
+    });
     this.tabStorage = new BrowserStorage(`${storagePrefix}tab:`, "tab");
-    this.chat = new Chat(settings, deploymentPath, api, new SavedState(storage), () => this.queueRender());
-    storage.watch(() => this.chat.adoptSavedSession());
+    this.chat = new Chat(settings, deploymentPath, api, this.signIn, () => this.queueRender());
+    this.alert = new ReplyAlert(this.chat, siteStorage("sound"));
     this.signOuts = new BroadcastChannel(`${storagePrefix}sign-out`);
     this.signOuts.onmessage = ({ data }) => {
       this.coBrowse.stop();
+      this.signIn.adopt(data?.user);
       this.chat.adoptSignOut(data ?? undefined);
     };
 
     this.coBrowse = new CoBrowseLoader(this.chat, api, deploymentPath, this.tabStorage);
     this.launcher = new Launcher(this.chat, () => this.setOpen(!this.panel.isOpen));
-    this.panel = new Panel(this.chat, () => this.setOpen(false), this.coBrowse.button);
+    this.panel = new Panel(this.chat, this.alert, () => this.setOpen(false), this.coBrowse.button);
     this.root.append(this.launcher.element, this.panel.element);
     // The site would see these as coming from a plain element, and might take typing for its shortcuts.
     for (const type of ["keydown", "keypress", "keyup", "paste"]) {
       this.root.addEventListener(type, (event) => event.stopPropagation());
     }
+    for (const type of ["click", "keydown"]) this.root.addEventListener(type, () => this.alert.prepare());
 
     const sheet = new CSSStyleSheet();
-    sheet.replaceSync(baseStyles + panelStyles + threadStyles + cardStyles + inputStyles);
+    sheet.replaceSync(styles);
     const shadow = this.host.attachShadow({ mode: "open" });
     guardInputMethod(shadow);
     shadow.adoptedStyleSheets = [sheet];
     shadow.append(this.root);
-    document.body.append(this.host);
-    this.bodyObserver.observe(document.documentElement, { childList: true });
+    this.stopKeeping = keepInPage(this.host, () => this.panel.reshow());
 
     this.applySettings(settings);
     if (this.tabStorage.get("open") && (this.chat.session || this.chat.screen.isAvailable)) this.panel.show();
     this.render();
     document.addEventListener("visibilitychange", () => this.queueRender());
+    if (!settings.isPlaceholder) this.followLink();
   }
 
   get siteApi(): SiteApi {
@@ -85,14 +109,19 @@ export class Widget {
     return {
       open: () => this.setOpen(true),
       close: () => this.setOpen(false),
-      setVisitor: (details) => chat.setSiteDetails(details, () => this.signOut()),
+      identify: async (identity) => (identity ? this.signIn.identify(identity) : this.signIn.signOut()),
+      setVisitor: (details) => chat.setSiteDetails(details, () => this.announceSignOut()),
       setAttributes: (attributes) => {
         chat.attributes = withAttributes(chat.attributes, attributes);
       },
       coBrowse: () => this.coBrowse.askForKey(),
       reset: () => {
-        this.signOut();
+        this.syncCookie();
+        this.announceSignOut();
+        this.signIn.signOut();
         chat.forget();
+        // The site may leave the page before the next rendering.
+        this.syncCookie();
         this.setOpen(false);
       },
       subscribe: (listener) => {
@@ -115,7 +144,7 @@ export class Widget {
 
   remove(): void {
     this.chat.close();
-    this.bodyObserver.disconnect();
+    this.stopKeeping();
     this.host.remove();
   }
 
@@ -132,13 +161,42 @@ export class Widget {
   }
 
   private get state(): WidgetState {
-    return { isAvailable: this.chat.screen.isAvailable, isOpen: this.panel.isOpen, unread: this.chat.unread.length };
+    const { screen, unread } = this.chat;
+    const state = { isAvailable: screen.isAvailable, isOpen: this.panel.isOpen, unread: unread.length };
+    return this.signIn.refusal ? { ...state, identityError: this.signIn.refusal } : state;
   }
 
   /** Stops sharing the page, and notifies the site's other tabs, which hold the visitor's details in memory. */
-  private signOut(): void {
+  private announceSignOut(user?: number): void {
     this.coBrowse.stop();
-    this.signOuts.postMessage(this.chat.account);
+    this.signOuts.postMessage({ ...this.chat.account, user });
+  }
+
+  private syncCookie(): void {
+    const domain = this.chat.settings.cookieDomain;
+    if (domain && this.cookie.sync(domain)) this.chat.adoptSavedSession();
+  }
+
+  /** Opens the panel if the visitor has come by the link in a mail with unread replies. */
+  private followLink(): void {
+    const value = /^#tandem-chat=([\w.-]+)$/.exec(location.hash)?.[1];
+    if (!value) return;
+    history.replaceState(history.state, "", location.pathname + location.search);
+    if (value !== "open") this.linkToken = value;
+    this.setOpen(true);
+    this.queueRender();
+  }
+
+  /** A link replaces neither a conversation in progress nor a signed-in user's thread. */
+  private adoptLink(): void {
+    const { chat } = this;
+    const token = this.linkToken;
+    if (!token || chat.screen.stage === "loading") return;
+    this.linkToken = undefined;
+    if (chat.screen.canEnd || this.signIn.user !== undefined) return;
+    chat.restart();
+    chat.saved.session = { key: linkKeyPrefix + randomId(), token };
+    chat.adoptSavedSession();
   }
 
   private setOpen(isOpen: boolean): void {
@@ -167,8 +225,11 @@ export class Widget {
   }
 
   private render(): void {
+    this.syncCookie();
+    this.adoptLink();
     this.coBrowse.render();
     this.panel.render();
+    this.alert.render();
     this.launcher.render(this.panel.isOpen);
     if (this.chat.settings.isPlaceholder) return;
     if (!chatLink() && this.chat.screen.stage !== "loading") publishChatLink(this.link);

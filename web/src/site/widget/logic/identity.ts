@@ -6,14 +6,17 @@ export interface Identity {
   email?: number;
 }
 
-function checksum(detail: string | null | undefined): number | undefined {
-  const characters = [...(detail ?? "").trim().toLowerCase()];
-  if (characters.length === 0) return undefined;
-  return characters.reduce((sum, each) => Math.imul(sum ^ (each.codePointAt(0) ?? 0), 16777619), 2166136261);
+export function checksum(text: string): number {
+  return [...text].reduce((sum, each) => Math.imul(sum ^ (each.codePointAt(0) ?? 0), 16777619), 2166136261);
+}
+
+function checksumOf(detail: string | null | undefined): number | undefined {
+  const text = detail?.trim().toLowerCase();
+  return text ? checksum(text) : undefined;
 }
 
 export function identityOf({ name, email }: Visitor): Identity | undefined {
-  return name || email ? { name: checksum(name), email: checksum(email) } : undefined;
+  return name || email ? { name: checksumOf(name), email: checksumOf(email) } : undefined;
 }
 
 /** Compares the addresses if both have one, or else the names. */

@@ -15,6 +15,7 @@ export interface Situation {
   /** Whether a message waits because the server is overloaded. */
   isBusy: boolean;
   hasExpired: boolean;
+  isSignInRefused?: boolean;
   /** Whether an accepted offer replaces the choice of a topic. */
   hasOffer: boolean;
 }
@@ -82,6 +83,7 @@ export function screen(situation: Situation): Screen {
   if (isReconnecting && !situation.isDelayed) notice = texts.reconnecting;
   else if (outage && isAvailable) notice = outage;
   else if (showsClosed) notice = isChat ? settings.closedMessage : texts.leaveMessage(settings.closedMessage);
+  else if (situation.isSignInRefused) notice = texts.signInRefused;
   else if (hasExpired) notice = texts.expired;
 
   const delay = situation.isBusy ? texts.busyStatus : texts.delayed;

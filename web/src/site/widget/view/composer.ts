@@ -32,9 +32,11 @@ export class Composer {
 
   constructor(
     private readonly chat: Chat,
+    emojiButton: HTMLElement,
     private readonly onSent: () => void,
   ) {
-    const box = element("div", { class: "box" }, this.input, this.attachButton, this.sendButton, this.picker);
+    const buttons = [emojiButton, this.attachButton, this.sendButton];
+    const box = element("div", { class: "box" }, this.input, ...buttons, this.picker);
     this.element = element("div", { class: "composer" }, this.error, this.chips, box);
 
     this.input.addEventListener("beforeinput", (event) => {
@@ -131,6 +133,12 @@ export class Composer {
   private get isEmpty(): boolean {
     const { text, files } = this.chat.draft;
     return !text.trim() && files.length + this.uploads.size === 0;
+  }
+
+  insert(text: string): void {
+    this.input.setRangeText(text, this.input.selectionStart, this.input.selectionEnd, "end");
+    this.input.dispatchEvent(new Event("input"));
+    this.focus();
   }
 
   private send(): void {

@@ -1,3 +1,4 @@
+import type { MarkupNode } from "../../../shared/text/chatMarkup";
 import { splitLinks } from "../../../shared/text/links";
 
 type Child = Node | string;
@@ -29,6 +30,9 @@ const iconPaths = {
   outside: "M7 17L17 7M9 7h8v8",
   close: "M6 6l12 12M18 6L6 18",
   send: "M12 19V5M6 11l6-6 6 6",
+  more: "M5 11.5v1M12 11.5v1M19 11.5v1",
+  smile: "M12 3a9 9 0 1 0 0 18a9 9 0 0 0 0-18M8.5 14.5q3.5 3.5 7 0M9 9.5v1M15 9.5v1",
+  star: "M12 3l2.7 5.8 6.3.8-4.6 4.4 1.2 6.3-5.6-3.1-5.6 3.1 1.2-6.3L3 9.6l6.3-.8z",
   clip: "M18 8v7a6 6 0 0 1-12 0V7a4 4 0 0 1 8 0v8a2 2 0 0 1-4 0V8",
   file: "M13 3H7a2 2 0 0 0-2 2v14a2 2 0 0 0 2 2h10a2 2 0 0 0 2-2V9zM13 3v6h6",
 };
@@ -62,6 +66,15 @@ export function outsideLink(href: string, ...children: Child[]): HTMLAnchorEleme
 
 export function textWithLinks(text: string): Child[] {
   return splitLinks(text).map((part) => (part.href ? outsideLink(part.href, part.text) : part.text));
+}
+
+export function markup(nodes: MarkupNode[]): Child[] {
+  return nodes.map((node) => {
+    if (typeof node === "string") return node;
+    const children = markup(node.children);
+    if (node.href) return outsideLink(node.href, ...children);
+    return element(node.tag, node.start === undefined ? {} : { start: String(node.start) }, ...children);
+  });
 }
 
 /** Makes `children` the children of `parent` and leaves those in place that already are, with focus and selection. */

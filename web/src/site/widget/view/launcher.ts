@@ -1,3 +1,4 @@
+import { withoutChatMarkup } from "../../../shared/text/chatMarkup";
 import type { Chat } from "../chat";
 import { texts } from "../texts";
 import { button, element, icon, iconButton, setText } from "./dom";
@@ -47,7 +48,7 @@ export class Launcher {
 
     const latest = unread[count - 1];
     const shown = latest?.id === this.dismissedId ? undefined : latest;
-    const text = shown?.text || shown?.attachments[0]?.name || "";
+    const text = withoutChatMarkup(shown?.text ?? "") || shown?.attachments[0]?.name || "";
     this.preview.hidden = !shown;
     setText(this.previewSender, shown ? (shown.agentName ?? this.chat.settings.title) : "");
     setText(this.previewText, [...text].slice(0, maxPreviewLength).join(""));

@@ -1,8 +1,10 @@
+import { parseChatMarkup } from "../../../shared/text/chatMarkup";
 import type { Chat } from "../chat";
+import { hasMarkup, senderOf } from "../logic/sender";
 import { isSameDay, type Row } from "../logic/thread";
 import { texts } from "../texts";
 import type { Attachments } from "./attachments";
-import { button, element, initial, setText, textWithLinks } from "./dom";
+import { button, element, initial, markup, setText, textWithLinks } from "./dom";
 import { type Choose, StructuredContent } from "./structuredContent";
 
 function dayLabel(time: number): string {
@@ -12,9 +14,14 @@ function dayLabel(time: number): string {
   return new Date(time).toLocaleDateString(undefined, { weekday: "long", month: "long", day: "numeric" });
 }
 
+function contentOf({ text, attachments, cards, quickReplies }: Row): string {
+  return JSON.stringify([text, attachments, cards, quickReplies]);
+}
+
 /** One message of the thread. Its content never changes; its heading and its receipt do. */
 export class MessageView {
   readonly element: HTMLElement;
+  private readonly content: string;
   private readonly day = element("p", { class: "day" });
   private readonly message: HTMLElement;
   private readonly footer = element("p");
@@ -26,8 +33,8 @@ export class MessageView {
     attachments: Attachments,
     choose: Choose,
   ) {
-    const responder = row.automated ? texts.assistant : (row.agentName ?? texts.agent);
-    const sender = row.from === "customer" ? texts.you : responder;
+    this.content = contentOf(row);
+    const sender = senderOf(row);
     const date = new Date(row.time);
     const clock = date.toLocaleTimeString(undefined, { hour: "numeric", minute: "2-digit" });
     const time = element("time", { datetime: date.toISOString() }, clock);
@@ -39,7 +46,8 @@ export class MessageView {
     if (row.from !== "system" || row.automated) {
       this.message.append(element("p", { class: "sender" }, element("bdi", {}, sender), " ", time));
     }
-    if (row.text) this.message.append(element("p", { class: "text", dir: "auto" }, ...textWithLinks(row.text)));
+    const text = hasMarkup(row) ? markup(parseChatMarkup(row.text)) : textWithLinks(row.text);
+    if (row.text) this.message.append(element("div", { class: "text", dir: "auto" }, ...text));
     this.message.append(...row.attachments.map((attachment) => attachments.view(attachment)));
     if (row.cards || row.quickReplies) {
       this.structured = new StructuredContent(row, choose);
@@ -50,6 +58,11 @@ export class MessageView {
     this.element = element("div", {}, this.day, this.message);
     // A screen reader need not read the visitor's own words back.
     if (row.from === "customer") this.element.setAttribute("aria-live", "off");
+  }
+
+  /** False after a redaction, which needs a new view. */
+  shows(row: Row): boolean {
+    return this.content === contentOf(row);
   }
 
   render(row: Row): void {

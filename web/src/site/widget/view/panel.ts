@@ -1,8 +1,10 @@
 import type { Chat } from "../chat";
+import type { ReplyAlert } from "../replyAlert";
 import { texts } from "../texts";
 import { Composer } from "./composer";
 import { button, element, icon, iconButton, initial, setText } from "./dom";
 import { EndDialog } from "./endDialog";
+import { ExtrasLoader } from "./extrasLoader";
 import { PrivateAnswer } from "./privateAnswer";
 import { StartForm } from "./startForm";
 import { ThreadView } from "./threadView";
@@ -28,26 +30,30 @@ export class Panel {
   private readonly composer: Composer;
   private readonly privateAnswer: PrivateAnswer;
   private readonly endDialog: EndDialog;
+  private readonly extras: ExtrasLoader;
   private generation = 0;
 
   constructor(
     private readonly chat: Chat,
+    alert: ReplyAlert,
     minimise: () => void,
     footer: HTMLElement,
   ) {
     this.form = new StartForm(chat);
     this.thread = new ThreadView(chat, this.form.element, this.changeButton);
-    this.composer = new Composer(chat, () => this.thread.follow());
+    this.extras = new ExtrasLoader(chat, alert, (text) => this.composer.insert(text));
+    this.composer = new Composer(chat, this.extras.emojiButton, () => this.thread.follow());
     this.privateAnswer = new PrivateAnswer(chat);
     const header = element(
       "div",
       { class: "header" },
       this.avatar,
       element("div", { class: "heading" }, this.title, this.status),
+      this.extras.optionsButton,
       iconButton("down", texts.minimise, minimise),
       this.endButton,
     );
-    const inputs = [this.composer.element, this.privateAnswer.element];
+    const inputs = [this.extras.slot, this.composer.element, this.privateAnswer.element];
     const parts = [header, this.notice, this.thread.element, ...inputs, this.ended, footer];
     const layout = element("div", { class: "layout" }, ...parts);
     this.endDialog = new EndDialog(chat, layout, () => this.focus());
@@ -65,13 +71,7 @@ export class Panel {
     this.element.addEventListener("cancel", (event) => {
       if (event.target === this.element) dismiss(event);
     });
-    this.smallScreen.addEventListener("change", () => {
-      if (!this.isOpen) return;
-      const focused = this.element.querySelector<HTMLElement>(":focus");
-      this.element.close();
-      this.show();
-      focused?.focus();
-    });
+    this.smallScreen.addEventListener("change", () => this.reshow());
     this.acceptDrops();
     this.fitAboveKeyboard();
   }
@@ -86,6 +86,15 @@ export class Panel {
     if (this.smallScreen.matches) this.element.showModal();
     else this.element.open = true;
     this.thread.follow();
+  }
+
+  /** Restores an open panel's modality and scroll position, after the screen or the page around it has changed. */
+  reshow(): void {
+    if (!this.isOpen) return;
+    const focused = this.element.querySelector<HTMLElement>(":focus");
+    this.element.close();
+    this.show();
+    focused?.focus();
   }
 
   hide(): void {
@@ -129,6 +138,7 @@ export class Panel {
     this.form.render();
     this.composer.render();
     this.privateAnswer.render();
+    this.extras.render(this.isOpen);
     this.thread.render();
     if (focused && focused.getClientRects().length === 0) this.focus();
   }

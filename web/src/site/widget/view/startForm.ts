@@ -89,7 +89,7 @@ export class StartForm {
   }
 
   render(): void {
-    const { settings, visitor } = this.chat;
+    const { formSettings: settings, visitor } = this.chat;
     this.name.element.hidden = !settings.askName;
     this.email.element.hidden = !settings.askEmail;
     this.topic.element.hidden = settings.topics.length < 2 || this.chat.offer !== undefined;

@@ -91,7 +91,8 @@ export class ThreadView {
     const previous = this.views;
     this.views = new Map();
     for (const row of rows) {
-      const view = previous.get(row.key) ?? new MessageView(row, this.chat, this.attachments, this.choose);
+      const known = previous.get(row.key);
+      const view = known?.shows(row) ? known : new MessageView(row, this.chat, this.attachments, this.choose);
       view.render(row);
       this.views.set(row.key, view);
     }

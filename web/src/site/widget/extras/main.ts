@@ -1,0 +1,35 @@
+import { type Extras, type ExtrasHost, extrasKey } from "../extrasHost";
+import { button, element } from "../view/dom";
+import styles from "./extras.css";
+import { MailForm } from "./mailForm";
+import { OptionsMenu } from "./optionsMenu";
+import { popup } from "./popup";
+import { Rating } from "./rating";
+
+const emoji = [..."😀😂🙂😉😊😍🤔😅😐😕😢😭😡😮🙄🥳👍👎👋👌👏🙏💪🤝💙🎉🔥⭐✅❌❓📦"];
+
+function addExtras({ chat, alert, slot, optionsButton, emojiButton, insert }: ExtrasHost): Extras {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(styles);
+  const shadow = slot.getRootNode() as ShadowRoot;
+  shadow.adoptedStyleSheets = [...shadow.adoptedStyleSheets, sheet];
+
+  const mailForm = new MailForm(chat);
+  const rating = new Rating(chat);
+  const menu = new OptionsMenu(chat, alert, mailForm);
+  const palette = element(
+    "div",
+    { class: "popup emoji" },
+    ...emoji.map((each) => button("", () => insert(each), each)),
+  );
+  slot.after(mailForm.element, rating.element);
+  return {
+    toggleOptions: popup(optionsButton, menu.element),
+    toggleEmoji: popup(emojiButton, palette),
+    render: () => {
+      for (const part of [mailForm, rating, menu]) part.render();
+    },
+  };
+}
+
+Reflect.set(window, extrasKey, addExtras);
