@@ -26,6 +26,7 @@ class WidgetPage:
         self.composer = self.panel.get_by_role("textbox", name="Message", exact=True)
         self.start_button = self.panel.get_by_role("button", name="Start chat")
         self.new_chat_button = self.panel.get_by_role("button", name="Start a new chat")
+        self.rating = self.panel.locator(".rating")
 
     def visit(self, base_url: str, deployment: str) -> WidgetPage:
         """Loads the demo shop with the given deployment."""
@@ -77,6 +78,24 @@ class WidgetPage:
         with self.page.expect_file_chooser() as chooser:
             self.panel.get_by_role("button", name="Attach a file").click()
         chooser.value.set_files(file)
+
+    def choose_option(self, name: str) -> None:
+        """Chooses an entry of the header's menu."""
+        self.panel.get_by_role("button", name="Options").click()
+        self.panel.get_by_role("button", name=name).click()
+
+    def transcript(self) -> str:
+        """Downloads the visitor's copy."""
+        with self.page.expect_download() as download:
+            self.choose_option("Download transcript")
+        return download.value.path().read_text()
+
+    def rate(self, score: int, comment: str = "") -> None:
+        """Rates the ended conversation from 1 to 5, and waits for the thanks."""
+        self.rating.get_by_role("button", name=f"{score} of 5").click()
+        self.rating.get_by_role("textbox").fill(comment)
+        self.rating.get_by_role("button", name="Submit").click()
+        expect(self.rating).to_contain_text("Thank you")
 
     def end(self) -> None:
         """Closes the chat window and confirms: this abandons a waiting chat and ends a connected one."""

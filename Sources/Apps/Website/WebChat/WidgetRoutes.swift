@@ -1,3 +1,4 @@
+import Foundation
 import AppCore
 import JSONDocuments
 import MessageStore

@@ -1,3 +1,4 @@
+import TandemSDK
 import AppCore
 import Foundation
 import JSONDocuments

@@ -1,3 +1,5 @@
+import JSONDocuments
+import Foundation
 import AppCore
 import Database
 import TandemSDK

@@ -1,3 +1,4 @@
+import Database
 import AppCore
 import Foundation
 import MessageStore

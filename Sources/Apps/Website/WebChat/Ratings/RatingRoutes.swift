@@ -1,3 +1,5 @@
+import Database
+import JSONDocuments
 import AppCore
 import TandemSDK
 
