@@ -306,6 +306,7 @@ webDeployments:
     welcomeMessage: Hi! Our assistant answers at once. Write "agent" at any time to reach our team.
     color: "#1f6b4a"
     coBrowse: {allowControl: true}
+    askRating: true
     askName: false
     askEmail: false
     topics:

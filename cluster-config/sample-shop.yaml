@@ -436,6 +436,7 @@ webDeployments:
     welcomeMessage: Hi! Ask us about an order, a return or the right gear for your next trip.
     color: "#1f6b4a"
     coBrowse: {allowControl: true}
+    askRating: true
     topics:
       - {id: orders, label: Orders and delivery, serviceLine: shop-orders}
       - {id: returns, label: Returns and repairs, serviceLine: shop-returns}
@@ -449,6 +450,7 @@ webDeployments:
     welcomeMessage: Leave us a message. You can close this page and come back for our reply.
     color: "#1f6b4a"
     coBrowse: {allowControl: true}
+    askRating: true
     topics:
       - {id: orders, label: Orders and delivery, serviceLine: shop-orders}
   - id: demo-tracking
@@ -460,6 +462,7 @@ webDeployments:
     welcomeMessage: Say hello, and our assistant will find your parcel.
     color: "#1f6b4a"
     coBrowse: {allowControl: true}
+    askRating: true
     askName: false
     askEmail: false
     topics:

@@ -374,6 +374,8 @@ class Examples:
             "/what-ifs": {"date": "2020-01-01", "division": self.centre.division},
             "/widget/delivery-mark": {"message": f"{self.chat.id}:1"},
             "/widget/deployments/{id}/sessions": {},
+            "/widget/mail-address": {"email": self.centre.email("visitor")},
+            "/widget/rating": {"score": 5},
             "/widget/messages": message("Hello"),
             "/widget/read-mark": {"message": f"{self.chat.id}:1"},
         }

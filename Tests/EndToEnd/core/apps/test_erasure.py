@@ -70,6 +70,7 @@ def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, re
         "notes": 1,
         "scripts": 1,
         "webSessions": 1,
+        "chatRatings": 1,
         "unsentUploads": 1,
         "teamMessages": 1,
         "siteVisits": 1,

@@ -9,9 +9,11 @@ import pytest
 
 from support.api import Api, refused
 from support.centre import Centre
+from support.providers.mail import Mail
 from support.providers.open_messaging import OpenMessaging
 from support.receiver import Receiver
 from support.route_examples import Examples
+from support.signed_identity import SIGNING, sign
 
 ROLES = ["admin", "supervisor", "agent", "integration", "reporting", "compliance", "rulesAuthor"]
 
@@ -158,6 +160,7 @@ OPEN_ROUTES = {
     "POST /session",
     "POST /setup",
     "POST /widget/deployments/{id}/cobrowse-keys",
+    "POST /widget/deployments/{id}/identity",
     "POST /widget/deployments/{id}/sessions",
     "POST /widget/sites/{id}/erasures",
     "POST /widget/sites/{id}/events",
@@ -346,10 +349,18 @@ def test_every_widget_route_works_from_an_allowed_origin_only(stack, document, o
     visitor = examples.chat.visitor
     stranger = Api(stack.url, visitor.token, "https://other.example")
     routes = [operation for operation in operations if operation.path.startswith("/widget/")]
+    last, path = {"/widget/end": 1, "/widget/rating": 2}, f"/web-deployments/{examples.chat.deployment}"
 
-    for operation in sorted(routes, key=lambda operation: operation.path == "/widget/end"):
-        request = examples.request(operation)
-        refused(stranger.request(**request), 403, "origin-not-allowed")
-        preflight = visitor.api.request("OPTIONS", request["path"])
-        assert operation.method in preflight.headers["Access-Control-Allow-Methods"]
-        assert_as_documented(document, operation, visitor.api.request(**request))
+    with Mail(centre, "Replies") as mail:
+        fields = {"askRating": True, "mailbox": mail.connect(centre.queue("Replies")).id, **SIGNING}
+        centre.admin.put(path, centre.admin.get(path) | fields)
+        for operation in sorted(routes, key=lambda operation: last.get(operation.path, 0)):
+            request = examples.request(operation)
+            if operation.path.endswith("/identity"):
+                request["body"] = {"identity": sign(centre, "maya")}
+            if operation.path == "/widget/rating":
+                centre.wait_for_state(examples.chat.id, "ended")
+            refused(stranger.request(**request), 403, "origin-not-allowed")
+            preflight = visitor.api.request("OPTIONS", request["path"])
+            assert operation.method in preflight.headers["Access-Control-Allow-Methods"]
+            assert_as_documented(document, operation, visitor.api.request(**request))

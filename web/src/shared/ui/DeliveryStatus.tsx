@@ -10,11 +10,11 @@ import "./DeliveryStatus.css";
 const icons = { pending, sent, delivered, read: delivered, failed };
 
 /** The progress of a message to the customer, as an icon and in words. */
-export function DeliveryStatus({ state, reason }: MessageDelivery) {
+export function DeliveryStatus({ state, reason, label }: MessageDelivery & { label?: string }) {
   return (
     <span className="ui-delivery" data-state={state}>
       <Icon icon={icons[state]} size={state === "pending" || state === "failed" ? 11 : undefined} />
-      {reason ? t("deliveryFailure", { reason }) : t(`delivery.${state}`)}
+      {reason ? t("deliveryFailure", { reason }) : (label ?? t(`delivery.${state}`))}
     </span>
   );
 }

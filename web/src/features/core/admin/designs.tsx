@@ -41,7 +41,12 @@ export const designs: Record<string, Design> = {
     Preface: ({ form: { id, stored } }) => (stored ? <DomainRecord id={id} domain={stored} /> : null),
   },
   "web-deployments": {
-    hints: { coBrowse: { switchable: true } },
+    hints: {
+      coBrowse: { switchable: true },
+      fileTypes: { when: ["allowFiles"] },
+      identitySecret: { when: ["signedIdentity"] },
+      secondIdentitySecret: { when: ["signedIdentity"] },
+    },
     Preface: ({ form: { id, stored } }) => (stored ? <WidgetSnippet id={id} origins={stored.allowedOrigins} /> : null),
   },
   webhooks: {

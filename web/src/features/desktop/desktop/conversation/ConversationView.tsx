@@ -46,6 +46,7 @@ import { TaskBody } from "../task/TaskBody";
 import { t } from "../texts";
 import { Thread } from "../thread/Thread";
 import { useMediaQuery } from "../useMediaQuery";
+import { VisitorBanner } from "../visitor/VisitorBanner";
 import { ConversationHeader } from "./ConversationHeader";
 import { Finished } from "./Finished";
 import { type Side, SidePane, type SidePart } from "./SidePane";
@@ -183,6 +184,7 @@ function LoadedConversation({ work }: { work: Work }) {
         <CoBrowseCommand coBrowse={coBrowse} />
         {isSpoken(data.conversation?.mediaType) && <CallSection work={work} />}
         <StatusBanner work={work} />
+        <VisitorBanner data={data} />
         <CoBrowseBanner coBrowse={coBrowse} />
         <CampaignPanel work={work} result={campaign} />
         <GuidanceBar work={work} onShowScript={hasScript && !isWide ? showScript : undefined} />

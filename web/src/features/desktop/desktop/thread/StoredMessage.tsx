@@ -5,6 +5,8 @@ import { type ConversationData, nameOf } from "../model/conversationData";
 import { titleOf } from "../model/identity";
 import { useDesktop } from "../state/context";
 import { t } from "../texts";
+import { isInWidget } from "../visitor/LiveVisitor";
+import { VisitorDelivery } from "../visitor/VisitorDelivery";
 import { MessageMenu } from "./MessageMenu";
 
 interface StoredMessageProps {
@@ -22,6 +24,12 @@ export function StoredMessage({ message, data, isGrouped, isLastReply }: StoredM
   const delivery = deliveryOf(message, data);
   const showsDelivery =
     isLastReply || delivery?.state === "failed" || (!!data.channel && delivery?.state === "pending");
+  const status =
+    message.delivery && isInWidget(data) ? (
+      <VisitorDelivery conversation={data.id} delivery={message.delivery} />
+    ) : (
+      delivery && <DeliveryStatus {...delivery} />
+    );
   return (
     <TranscriptMessage
       conversation={data.id}
@@ -33,11 +41,7 @@ export function StoredMessage({ message, data, isGrouped, isLastReply }: StoredM
       isGrouped={isGrouped}
       delivery={delivery?.state}
       actions={<MessageMenu data={data} message={message} />}
-      footer={
-        choice
-          ? t("choice", { payload: choice.payload })
-          : showsDelivery && delivery && <DeliveryStatus {...delivery} />
-      }
+      footer={choice ? t("choice", { payload: choice.payload }) : showsDelivery && status}
     />
   );
 }
