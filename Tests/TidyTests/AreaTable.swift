@@ -6,7 +6,7 @@ enum AreaTable {
         "Core": [],
         "Insights": [],
         "Automation": [],
-        "Desktop": ["Automation"],
+        "Desktop": ["Automation", "Insights"],
         "Tasks": ["Automation"],
         "Channels": ["Automation", "Desktop", "Insights"],
         "Website": ["Automation", "Desktop", "Insights"],

@@ -140,6 +140,9 @@ enum ImportTable {
             12, feature + " Alerts ConfigurationBatches DataActions Expressions FlowEngine Flows Webhooks"),
         "CustomerNotes": Row(10, feature + " Desktop"),
         "Desktop": Row(9, feature + " Alerts MessageStore"),
+        "TermSearch": Row(5, "Database TextAnalysis"),
+        "Labels": Row(10, feature + " Desktop MessageStore Reporting"),
+        "ConversationSearch": Row(11, feature + " Labels MessageStore Reporting TermSearch TextAnalysis"),
         "AgentScripts": Row(10, feature + " DataActions Desktop Expressions"),
         "WorkCapture": Row(
             10,
@@ -214,7 +217,7 @@ enum ImportTable {
             17,
             feature
                 + " Alerts Campaigns Channels Desktop FileStorage FlowRuns Hummingbird LanguageModels MessageStore NIOCore MessageCampaigns "
-                + "PhoneAudio Recordings Reporting SaidValues Sentiment TextAnalysis Calls"),
+                + "PhoneAudio Recordings Reporting SaidValues Sentiment TermSearch TextAnalysis Calls"),
         "Planning": Row(2, "Foundation Primitives TextFiles"),
         "Workforce": Row(
             10,
@@ -228,7 +231,7 @@ enum ImportTable {
                 + "FlowRuns Flows Imports JourneyAnalysis Knowledge LanguageModels Mail MessageCampaigns MessageStore "
                 + "Messengers MetaChannels Payments PhoneSetup PhoneSystems Quality Recordings Recovery ReportExports "
                 + "Reporting SMS Social SocialNetworks Supervision TeamChat WebChat Webhooks WhatIf WorkCapture "
-                + "Workforce WorkTriggers CustomerImport CustomerNotes Retention"
+                + "Workforce WorkTriggers ConversationSearch CustomerImport CustomerNotes Labels Retention"
         ),
         "tandem-apps": Row(
             19,

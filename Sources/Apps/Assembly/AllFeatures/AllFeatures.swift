@@ -10,6 +10,7 @@ import Channels
 import Coaching
 import CoBrowse
 import Colleagues
+import ConversationSearch
 import CustomerImport
 import CustomerNotes
 import CustomerSearch
@@ -24,6 +25,7 @@ import Flows
 import Imports
 import JourneyAnalysis
 import Knowledge
+import Labels
 import LanguageModels
 import Mail
 import MessageCampaigns
@@ -67,5 +69,6 @@ package enum AllFeatures {
         MetaChannels.self, PhoneSetup.self, Recordings.self, Calls.self, MessageCampaigns.self, Campaigns.self,
         Quality.self, Workforce.self, Coaching.self, CoBrowse.self, Engagement.self, PhoneSystems.self,
         Colleagues.self, TeamChat.self, Imports.self, CustomerImport.self, CustomerNotes.self,
+        Labels.self, ConversationSearch.self,
     ]
 }

@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import MessageStore
 
 /// Suggestions, summaries and predicted wrap-up codes for agents.
 package enum Assist: Feature {
@@ -66,6 +67,10 @@ package enum Assist: Feature {
         CREATE INDEX assist_examples_by_queue ON assist_examples (queue, id);
         """
     ]
+
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any ConversationTextSource.Type).self, by: Self.self)
+    }
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { AssistData() }
 

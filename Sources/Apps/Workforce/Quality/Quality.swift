@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import MessageStore
 import Recordings
 
 /// Quality and compliance.
@@ -25,6 +26,7 @@ package enum Quality: RecordingObserver, ConversationProtector, RollbackRepair {
         declarations.provide((any RecordingObserver.Type).self, by: Self.self)
         declarations.provide((any ConversationProtector.Type).self, by: Self.self)
         declarations.provide((any RollbackRepair.Type).self, by: Self.self)
+        declarations.provide((any ConversationTextSource.Type).self, by: Self.self)
     }
 
     package static func strayFiles(_ services: Services) throws -> StrayFiles? {

@@ -44,6 +44,8 @@ package struct ReportDimension: Sendable {
     let labels: [String: String]
     /// For a column that is an array: SQL for the items that are this dimension's values.
     private let items: String?
+    /// For a dimension that no fact stores: SQL for the array of its values, over the column `conversation`.
+    private(set) var lookup: String?
 
     /// - Parameter names: the kind of configuration document whose names label the values.
     package init(
@@ -57,6 +59,12 @@ package struct ReportDimension: Sendable {
         self.names = names
         self.items = items
         self.labels = labels
+    }
+
+    /// Makes a dimension with any number of values, which a query looks up for each fact's conversation.
+    package init(_ id: String, _ title: String, names: String, references: String, ofConversation lookup: String) {
+        self.init(id, title, column: "\(id)_values", names: names, items: "\(id)_values", references: references)
+        self.lookup = lookup
     }
 
     var id: String { description.id }

@@ -22,7 +22,8 @@ extension FactSource {
 }
 
 extension ReportView {
-    static let standard = [queues, agents, skills, wrapUpCodes, channels, outcomes, sources, interactions] + ofTasks
+    static let ofConversations = [queues, agents, skills, wrapUpCodes, channels, outcomes, sources, interactions]
+    static let standard = ofConversations + ofTasks
 
     static let interactions = ReportView(
         "interactions", "Interactions", "The interactions that started in the period.", parts: [],

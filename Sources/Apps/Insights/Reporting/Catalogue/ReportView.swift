@@ -1,4 +1,5 @@
 import AppCore
+import Database
 import Synchronization
 
 /// A report: metrics from one or more fact tables, and the dimensions by which they can be split.
@@ -65,6 +66,23 @@ package struct ReportView: Sendable {
     /// - Parameter sql: an expression over `i.conversation`.
     package static func addInteractionColumn(_ id: String, _ title: String, sql: String) {
         InteractionList.added.withLock { $0.append(.init(id, title, .text, sql)) }
+    }
+
+    /// Adds a column whose content depends on the user's rights.
+    package static func addInteractionColumn(_ id: String, _ title: String, sql: @escaping @Sendable (Principal) -> SQL)
+    {
+        InteractionList.added.withLock { $0.append(.init(id, title, sql)) }
+    }
+
+    /// The condition that the interaction `i` belongs to the latest conversation with its id, and not to a deleted one.
+    package static let isLatestWithID: SQL = "\(sql: ReportedConversation.key) = i.conversation"
+
+    /// Adds a dimension with a lookup to the standard views of conversations. No roll-up has it.
+    package static func addConversationDimension(_ dimension: ReportDimension) {
+        let ids = ofConversations.map(\.id)
+        catalogue.withLock { views in
+            for index in views.indices where ids.contains(views[index].id) { views[index].dimensions.append(dimension) }
+        }
     }
 
     /// Adds a filter to the list of interactions. Its column is an expression in parentheses over `i.conversation`.

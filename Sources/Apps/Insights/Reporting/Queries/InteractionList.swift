@@ -7,15 +7,24 @@ import Synchronization
 struct InteractionList {
     struct Column {
         let column: ReportColumn
-        let sql: String
-        /// Whether `sql` is an aggregate over the entries that the user may see.
+        private let value: @Sendable (Principal) -> SQL
+        /// Whether the value is an aggregate over the entries that the user may see.
         let isOfLegs: Bool
 
         init(_ id: String, _ title: String, _ type: ReportColumn.Kind, _ sql: String, ofLegs note: String? = nil) {
             column = ReportColumn(id: id, title: title, type: type, description: note)
-            self.sql = "\(sql) AS \"\(id)\""
+            value = { _ in "\(raw: sql)" }
             isOfLegs = note != nil
         }
+
+        init(_ id: String, _ title: String, _ value: @escaping @Sendable (Principal) -> SQL) {
+            column = ReportColumn(id: id, title: title, type: .text)
+            self.value = value
+            isOfLegs = false
+        }
+
+        /// Continues a SELECT list.
+        func sql(for user: Principal) -> SQL { ", \(sql: value(user)) AS \(identifier: column.id)" }
     }
 
     static let added = Mutex<[Column]>([])
@@ -122,7 +131,7 @@ struct InteractionList {
             SELECT * FROM \(raw: source.table) JOIN (
                 SELECT conversation, \(raw: number) AS number,
                     \(raw: measure.overFacts) / \(measure.type == .seconds ? 1_000 : 1) AS contribution
-                FROM \(sql: figure.source.rows(in: period.sql))
+                FROM \(sql: figure.source.rows(in: period.sql))\(sql: plan.lookups)
                 WHERE (\(raw: measure.condition)) AND \(raw: Subtotals.isInPeriod(measure.time))
                     AND \(sql: isInInterval) AND \(sql: plan.filters.sql)
                 GROUP BY 1, 2) AS counted USING (conversation, number)
@@ -131,11 +140,14 @@ struct InteractionList {
 
     /// One leg must meet all filters on legs. An interaction belongs to its own division and to those of its queues.
     private func filtered(_ condition: SQL) -> SQL {
-        let rows: SQL = "SELECT *, NULL::float8 AS contribution FROM \(raw: source.table) AS i WHERE \(sql: condition)"
+        let rows: SQL = """
+            SELECT i.*, NULL::float8 AS contribution FROM \(raw: source.table) AS i\(sql: plan.lookups)
+            WHERE \(sql: condition)
+            """
         if plan.view.listsTasks { return "\(sql: rows) AND \(sql: plan.filters.sql)" }
         let own =
             ["media", "channel", "direction", "reason"]
-            + plan.filters.map(\.dimension.column).filter { $0.hasPrefix("(") }
+            + plan.filters.map(\.dimension).filter { $0.lookup != nil || $0.column.hasPrefix("(") }.map(\.column)
         let ofLegs = plan.filters.filter { !own.contains($0.dimension.column) }
         let isOwnEnough = ofLegs.allSatisfy { $0.dimension.column == "division" }
         return """
@@ -148,14 +160,14 @@ struct InteractionList {
     private func select(_ columns: [ReportColumn], from interactions: SQL) -> SQL {
         let available = plan.view.listsTasks ? Self.ofTasks : Self.all
         let chosen = available.filter { column in columns.contains { $0.id == column.column.id } }
-        let own = chosen.filter { !$0.isOfLegs }.map { ", " + $0.sql }.joined()
-        let ofLegs = chosen.filter(\.isOfLegs).map { ", " + $0.sql }.joined()
+        let own = chosen.filter { !$0.isOfLegs }.map { $0.sql(for: plan.user) }.joined("")
+        let ofLegs = chosen.filter(\.isOfLegs).map { $0.sql(for: plan.user) }.joined("")
         return """
             SELECT \(sql: ReportedConversation.key) AS "key.conversation", i.number AS "key.number",
-                i.contribution, leg.* \(raw: own),
+                i.contribution, leg.* \(sql: own),
                 concat_ws(' ', (extract(epoch FROM i.began) * 1000)::bigint, i.number, i.conversation) AS position
             FROM (\(sql: interactions)) AS i, LATERAL (
-                SELECT count(*) \(raw: ofLegs) FROM \(raw: Self.legs) AND part = 0 AND \(sql: plan.access.sql)) AS leg
+                SELECT count(*) \(sql: ofLegs) FROM \(raw: Self.legs) AND part = 0 AND \(sql: plan.access.sql)) AS leg
             """
     }
 

@@ -17,6 +17,7 @@ struct QueryPlan {
     }
 
     let query: ReportQuery
+    let user: Principal
     let view: ReportView
     /// The user's divisions and, for an agent, the agent.
     let access: [Filter]
@@ -33,6 +34,7 @@ struct QueryPlan {
     init(_ query: ReportQuery, as user: Principal) throws {
         try user.require(.readReports)
         self.query = query
+        self.user = user
         view = try Self.find(query.view, in: ReportView.all, \.id, at: "/view")
         if !view.isForAgents { try user.require(.readAllReports) }
         // As in the cluster, work without a division is visible in every division.
@@ -53,9 +55,22 @@ struct QueryPlan {
     }
 
     /// Whether the source has every dimension that the query filters or groups by.
-    func canRead(_ source: FactSource) -> Bool { usedColumns.allSatisfy(source.columns.contains) }
+    func canRead(_ source: FactSource) -> Bool {
+        usedDimensions.allSatisfy {
+            $0.lookup == nil ? source.columns.contains($0.column) : source.interactionColumn != nil
+        }
+    }
 
-    var usedColumns: [String] { filters.map(\.dimension.column) + groups.map(\.column) }
+    private var usedDimensions: [ReportDimension] { filters.map(\.dimension) + groups }
+    var usedColumns: [String] { usedDimensions.map(\.column) }
+
+    /// Continues a FROM list of facts with the columns of the dimensions that are looked up.
+    var lookups: SQL {
+        let items = usedDimensions.compactMap { dimension in
+            dimension.lookup.map { ", LATERAL (SELECT \($0) AS \(dimension.column)) AS \(dimension.column)" }
+        }
+        return "\(raw: Set(items).sorted().joined())"
+    }
 
     /// Returns the position of the page in a list whose cursor is a row count.
     func offset() throws -> Int {

@@ -57,7 +57,7 @@ struct Summary {
             if stale == nil { return queries }
         }
         try await run.requireFewFacts(of: source, in: periods)
-        return queries + subtotals.ofFacts(source.rows(in: periods), present: present)
+        return queries + subtotals.ofFacts("\(sql: source.rows(in: periods))\(sql: plan.lookups)", present: present)
     }
 
     /// Totals come from the subtotals, in which an interaction with two skills still counts once.

@@ -64,12 +64,13 @@ struct Analysis {
             size += $0.text.utf8.count
             return size <= Self.textLimit
         }.map(\.self)
-        try await store(transcript, topics: topics, of: interaction.id)
+        try await store(transcript, topics: topics, of: interaction)
         if let failure { throw failure }
         return isDone
     }
 
-    private func store(_ given: Transcript, topics: [String: Topic], of id: Int) async throws {
+    private func store(_ given: Transcript, topics: [String: Topic], of interaction: QualityInteraction) async throws {
+        let id = interaction.id
         var transcript = given
         let sentiment = transcript.assessSentiment()
         let sentences = Sentence.all(in: given.lines)
@@ -83,6 +84,8 @@ struct Analysis {
                 sentiment: sentiment.score, trend: sentiment.trend, topics: found.keys.sorted(), of: id)
             guard isKept, !transcript.lines.isEmpty || !transcript.recordings.isEmpty else { return }
             try await TranscriptStore(services, in: transaction).save(transcript, entry, of: id)
+            // A call's words arrive after its last event.
+            if interaction.isSpoken { try await services.didChangeText(of: interaction.conversation, in: transaction) }
         }
     }
 

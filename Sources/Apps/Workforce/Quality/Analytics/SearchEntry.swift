@@ -1,16 +1,15 @@
 import AppCore
 import Database
+import TermSearch
 import TextAnalysis
 
 /// A transcript as the search stores it.
 ///
-/// Its terms are its words, its pairs of adjacent words, its roots after a `~`, and its block after a `#`. A pair finds
-/// a rare phrase of common words without reading the transcripts that merely have the words. A block is a range of ids,
-/// and lets a search for a common phrase stop at the newest ones.
+/// Its terms are those of ``Terms``, its roots after a `~`, and its block of ids after a `#`.
 struct SearchEntry {
-    static let blockSize = 4_096
-    /// Longer runs of letters are no words, and would not fit into the index.
-    private static let wordLimit = 60
+    static let index = TermIndex(
+        table: "quality_transcripts", id: "interaction", key: "interaction",
+        stages: [2, 16].map { TermIndex.Stage(size: 4_096, count: $0, prefix: "#") })
 
     /// Each line's words between spaces, and a bar between lines.
     let customerWords: String
@@ -18,23 +17,20 @@ struct SearchEntry {
     let terms: [String]
 
     init(_ lines: [TranscriptLine], interaction: Int) {
-        let said = lines.filter { $0.speaker != .system }.map { (speaker: $0.speaker, words: Self.words(of: $0.text)) }
+        let said = lines.filter { $0.speaker != .system }.map { (speaker: $0.speaker, words: Terms.words(of: $0.text)) }
         func text(of speaker: TranscriptLine.Speaker) -> String {
-            said.filter { $0.speaker == speaker }.map { " \($0.words.joined(separator: " ")) " }.joined(separator: "|")
+            said.filter { $0.speaker == speaker }.map { Terms.line(of: $0.words) }.joined(separator: "|")
         }
         customerWords = text(of: .customer)
         agentWords = text(of: .agent)
         let all = said.flatMap { line -> [String] in
             let roots = Self.roots(of: line.words).map { "~\($0)" }
-            return line.words + Self.pairs(of: line.words) + roots
+            return line.words + Terms.pairs(of: line.words) + roots
         }
-        terms = Set(all).sorted() + [Self.term(ofBlock: interaction / Self.blockSize)]
+        terms = Set(all).sorted() + Self.index.blocks(ofKey: interaction)
     }
 
-    static func words(of text: String) -> [String] { Words.of(text).filter { $0.utf8.count <= wordLimit } }
-    static func pairs(of words: [String]) -> [String] { zip(words, words.dropFirst()).map { "\($0) \($1)" } }
     static func roots(of words: [String]) -> [String] { Words.roots(of: words.joined(separator: " ")) }
-    static func term(ofBlock block: Int) -> String { "#\(block)" }
 }
 
 /// Words to look for in transcripts.
@@ -54,7 +50,7 @@ struct ContentQuery: APIModel {
     let match: Match
     let speaker: Topic.Speaker
 
-    private var words: [String] { SearchEntry.words(of: text) }
+    private var words: [String] { Terms.words(of: text) }
     /// Empty for an exact search, and for a phrase that has only small words.
     private var roots: [String] { match == .exact ? [] : SearchEntry.roots(of: words) }
 
@@ -62,14 +58,14 @@ struct ContentQuery: APIModel {
 
     /// The terms that every match has.
     var terms: [String] {
-        roots.isEmpty ? (words.count == 1 ? words : SearchEntry.pairs(of: words)) : roots.map { "~" + $0 }
+        roots.isEmpty ? Terms.ofPhrase(words) : roots.map { "~" + $0 }
     }
 
     /// The whole condition on `quality_transcripts`, for a row that has the terms.
     var recheck: SQL {
         guard speaker != .anyone || (roots.isEmpty && words.count > 2) else { return "true" }
         let column: SQL = speaker == .anyone ? "customer_words || '|' || agent_words" : "\(raw: speaker.rawValue)_words"
-        let parts = roots.isEmpty ? [" \(words.joined(separator: " ")) "] : roots.map { " " + $0 }
+        let parts = roots.isEmpty ? [Terms.line(of: words)] : roots.map { " " + $0 }
         return parts.map { "strpos(\(sql: column), \($0)) > 0" }.joined(" AND ")
     }
 

@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import TermSearch
 
 /// The table `quality_transcripts`, and the search over it.
 struct TranscriptStore {
@@ -7,9 +8,6 @@ struct TranscriptStore {
         let interaction: Int
         let transcript: Transcript
     }
-
-    /// The numbers of blocks that are searched in turn, before all the rest.
-    private static let stages: [Int?] = [2, 16]
 
     let services: Services
     let database: any SQLExecutor
@@ -78,38 +76,16 @@ struct TranscriptStore {
         return try ItemList(rows: rows, limit: search.limit, services)
     }
 
-    /// Searches the newest blocks first, so that the time depends on the number of matches that are needed.
     private func find(
         _ queries: [ContentQuery], where filter: SQL, before cursor: Int, limit: Int
     ) async throws -> [Row] {
-        try await services.database.transaction { transaction in
-            let newest: Int? = try await transaction.query(
-                "SELECT max(interaction) FROM quality_transcripts WHERE interaction < \(cursor)")[0].optional("max")
-            guard let newest else { return [] }
-            // The planner cannot know how rare a phrase is, so it is left only the index of terms.
-            try await transaction.run("SET LOCAL enable_seqscan = off; SET LOCAL jit = off")
-            var found: [Row] = []
-            var end: Int = newest + 1
-            for blocks in Self.stages + [nil] where found.count < limit && end > 0 {
-                let last = (end - 1) / SearchEntry.blockSize
-                let first = blocks.map { max(0, last + 1 - $0) } ?? 0
-                let inBlocks: SQL = first == 0 ? "true" : "terms && \((first...last).map(SearchEntry.term))::text[]"
-                found += try await transaction.query(
-                    """
-                    SELECT own.* FROM (
-                        SELECT interaction FROM quality_transcripts
-                        WHERE terms @> \(queries.flatMap(\.terms))::text[] AND \(sql: inBlocks)
-                            AND interaction + 0 < \(end)
-                            AND \(sql: queries.map(\.recheck).joined(" AND "))
-                        ORDER BY interaction + 0 DESC OFFSET 0) AS hit,
-                    LATERAL (SELECT \(sql: InteractionStore.columns) FROM quality_interactions
-                    WHERE id = hit.interaction AND \(sql: filter) OFFSET 0) AS own
-                    LIMIT \(limit - found.count)
-                    """
-                )
-                end = first * SearchEntry.blockSize
-            }
-            return found
-        }
+        try await SearchEntry.index.newest(
+            where: "terms @> \(queries.flatMap(\.terms))::text[] AND \(sql: queries.map(\.recheck).joined(" AND "))",
+            keys: 0..<max(0, cursor), limit: limit,
+            result: """
+                SELECT \(sql: InteractionStore.columns) FROM quality_interactions
+                WHERE id = hit.id AND \(sql: filter)
+                """,
+            in: services.database)
     }
 }

@@ -100,6 +100,9 @@ struct InteractionStorage {
             try await RecordingStore(services).delete(where: interaction.owns(before: end), in: transaction)
             try await SpokenMessages(services).delete(of: current.conversation, in: transaction)
             try await TranscriptStore(services, in: transaction).delete(current.id)
+            if current.isSpoken {
+                try await services.didChangeText(of: current.conversation, isRemoved: true, in: transaction)
+            }
             try await CandidateStore(services, in: transaction).deleteUndrawn(interaction: current.id)
             // A call's last sentences can still be on their way.
             if current.isSpoken, now < current.endedAt + 60 { next.add(current.endedAt + 61) }

@@ -1,0 +1,16 @@
+import AppCore
+
+/// One text of a conversation.
+package struct Passage: Codable, Sendable {
+    package enum Kind: String, Choice {
+        case customer, agent, system, note, summary, reference
+    }
+
+    let kind: Kind
+    let text: String
+
+    package init(kind: Kind, text: String) {
+        self.kind = kind
+        self.text = text
+    }
+}
