@@ -1,14 +1,10 @@
 import { serverNow } from "../api";
 import { useFields } from "../state";
+import { wallClock } from "../text";
 import { Field, Input, localTimeZone, rejectFields, TimeZoneSelect } from "../ui";
 import { t } from "./texts";
 
 const quarterHour = 900_000;
-
-/** Returns a time by the browser's clock, as a `datetime-local` input takes it. */
-function wallClock(time: number): string {
-  return new Date(time - new Date(time).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
-}
 
 /** Holds a callback's number and time. Unless a future time is given, it proposes one about an hour from now. */
 export function useCallbackForm(number: string, scheduledAt?: string | null) {

@@ -34,6 +34,11 @@ export function formatDateTime(time: Time, timeZone?: string): string {
   return formatTimeAs(time, { dateStyle: "medium", timeStyle: "short", timeZone });
 }
 
+/** Returns a time by the browser's clock, as a `datetime-local` input takes it. */
+export function wallClock(time: number): string {
+  return new Date(time - new Date(time).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
+}
+
 /** Returns "now", "5 minutes ago" or "yesterday", and the date for anything more than a week away. */
 export function formatRelative(time: Time, now: number): string {
   const minutes = Math.trunc((new Date(time).getTime() - now) / 60_000);

@@ -19,6 +19,9 @@ export const t = defineTexts({
   notifications: "Notifications",
   signOutQuestion: "Sign out with unsent text?",
   signOutHint: "You have unsent text or files for {names}. This browser stores them for up to seven days.",
+  signOutWorkQuestion: "Sign out with open work?",
+  signOutWorkHint:
+    "Your work for {names} leaves you a few minutes after you sign out, also if it is parked. To keep a written conversation, snooze it.",
   signOutAnyway: "Sign out anyway",
   checkFields: "Check the highlighted fields.",
   nextSteps: "Next steps",

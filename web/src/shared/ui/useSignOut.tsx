@@ -5,33 +5,44 @@ import { ConfirmDialog } from "./Dialog";
 import { toastError } from "./Toast";
 import { t } from "./texts";
 
-const sources = new Set<() => string[]>();
+/** `unsent`: conversations or chats with input that the server lacks. `assigned`: work that the user would lose. */
+type Concern = "unsent" | "assigned";
 
-/** Makes signing out ask first while `names` returns the names of conversations or chats that have unsent input. */
-export function useSignOutWarning(names: () => string[]): void {
+const sources = new Map<() => string[], Concern>();
+
+/** Makes signing out ask first while `names` returns any names. */
+export function useSignOutWarning(names: () => string[], concern: Concern = "unsent"): void {
   const source = useLatest(names);
   useEffect(() => {
-    sources.add(source);
+    sources.set(source, concern);
     return () => void sources.delete(source);
-  }, [source]);
+  }, [source, concern]);
 }
 
-/** Returns a function that calls `signOut`, and the dialog with which it first asks about unsent input. */
+function namesOf(wanted: Concern): string[] {
+  return [...new Set([...sources].flatMap(([source, concern]) => (concern === wanted ? source() : [])))];
+}
+
+/** Returns a function that calls `signOut`, and the dialog with which it first asks about unsent input and open work. */
 export function useSignOut(signOut: () => Promise<unknown>) {
-  const [names, setNames] = useState<string[]>([]);
+  const [question, setQuestion] = useState<{ title: string; description: string }>();
   const run = () => {
-    const unsent = [...new Set([...sources].flatMap((source) => source()))];
-    if (unsent.length > 0) setNames(unsent);
+    const [unsent, assigned] = [namesOf("unsent"), namesOf("assigned")];
+    const hints = [
+      unsent.length > 0 && t("signOutHint", { names: formatList(unsent) }),
+      assigned.length > 0 && t("signOutWorkHint", { names: formatList(assigned) }),
+    ].filter(Boolean);
+    const title = t(unsent.length > 0 ? "signOutQuestion" : "signOutWorkQuestion");
+    if (hints.length > 0) setQuestion({ title, description: hints.join(" ") });
     else signOut().catch(toastError);
   };
-  const dialog = names.length > 0 && (
+  const dialog = question && (
     <ConfirmDialog
-      title={t("signOutQuestion")}
-      description={t("signOutHint", { names: formatList(names) })}
+      {...question}
       confirmLabel={t("signOutAnyway")}
       danger
       onConfirm={signOut}
-      onClose={() => setNames([])}
+      onClose={() => setQuestion(undefined)}
     />
   );
   return { run, dialog };

@@ -21,6 +21,10 @@ export function DesktopProvider({ children }: { children: ReactNode }) {
     ...desktop.work.get().flatMap((work) => (desktop.unsent.exists(work) ? [titleOf(work.data)] : [])),
     ...[...desktop.openings.all.get().values()].flatMap(({ title, text }) => (text ? [title] : [])),
   ]);
+  useSignOutWarning(
+    () => desktop.work.get().flatMap(({ segment, data }) => (segment ? [titleOf(data)] : [])),
+    "assigned",
+  );
   return (
     <DesktopContext.Provider value={desktop}>
       <OfferStack />

@@ -10,6 +10,7 @@ export const shortcuts = {
   responses: "alt+s",
   hold: "alt+h",
   park: "alt+p",
+  snooze: "alt+z",
   consult: "alt+c",
   transfer: "alt+t",
   giveBack: "alt+b",

@@ -2,6 +2,8 @@
 
 import type { ComponentType } from "react";
 import { UnverifiedBadge } from "./conversation/UnverifiedBadge";
+import { FollowUpTool } from "./followup/FollowUpTool";
+import { SnoozedList } from "./followup/SnoozedList";
 import type { Work } from "./model/work";
 import { copyText, type MessageAction } from "./thread/messageAction";
 
@@ -9,7 +11,7 @@ import { copyText, type MessageAction } from "./thread/messageAction";
  * Mounted while a conversation is open, also after its end. A tool calls `useCommands` with `menu` to add entries to
  * the More menu, and renders only its dialogs.
  */
-export const conversationTools: ComponentType<{ work: Work }>[] = [];
+export const conversationTools: ComponentType<{ work: Work }>[] = [FollowUpTool];
 
 /** Beside the customer's name in the header. */
 export const nameBadges: ComponentType<{ work: Work }>[] = [UnverifiedBadge];
@@ -18,4 +20,4 @@ export const nameBadges: ComponentType<{ work: Work }>[] = [UnverifiedBadge];
 export const messageActions: MessageAction[] = [copyText];
 
 /** Below the agent's conversations. Each renders a `WorkGroup`, or nothing. */
-export const workGroups: ComponentType<{ selected: string | undefined }>[] = [];
+export const workGroups: ComponentType<{ selected: string | undefined }>[] = [SnoozedList];

@@ -82,6 +82,7 @@ export const t = defineTexts({
   "state.connected": "Connected",
   "state.held": "On hold",
   "state.parked": "Parked",
+  "state.snoozed": "Snoozed",
   "state.ended": "Ended",
   "state.selfService": "Self-service",
   wrapUp: "Wrap-up",

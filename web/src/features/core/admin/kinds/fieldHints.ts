@@ -72,6 +72,10 @@ export const fieldHints: Record<string, Schema> = {
   }),
   lastAgent: text("Last agent", "Waits for the agent of the customer’s previous exchange.", { switchable: true }),
   direct: text("Named agent", "For conversations that are sent to one agent."),
+  followUpWaitSeconds: text(
+    "Wait for a follow-up’s agent",
+    "For a woken or reopened conversation whose agent is busy.",
+  ),
   backupQueue: text("Backup queue", "Without one, the conversation stays here.", one("queues")),
   preferred: text("Preferred agents", "For conversations that come with scored agents."),
   "preferred.rules": text("Rules", "Each rule admits the agents with at least its score."),

@@ -35,6 +35,7 @@ import { CustomerDetails } from "../customer/CustomerDetails";
 import { LinkCustomerDialog } from "../customer/LinkCustomerDialog";
 import { ScheduleCallbackDialog } from "../customer/ScheduleCallbackDialog";
 import { WhyMe } from "../customer/WhyMe";
+import { FollowUpBanner } from "../followup/FollowUpBanner";
 import { GuidanceBar } from "../guidance/GuidanceBar";
 import { ScriptPanel } from "../guidance/ScriptPanel";
 import { canLinkCustomer, servesCustomer, type Work, writableKinds } from "../model/work";
@@ -185,6 +186,7 @@ function LoadedConversation({ work }: { work: Work }) {
         {isSpoken(data.conversation?.mediaType) && <CallSection work={work} />}
         <StatusBanner work={work} />
         <VisitorBanner data={data} />
+        <FollowUpBanner work={work} />
         <CoBrowseBanner coBrowse={coBrowse} />
         <CampaignPanel work={work} result={campaign} />
         <GuidanceBar work={work} onShowScript={hasScript && !isWide ? showScript : undefined} />
@@ -193,7 +195,9 @@ function LoadedConversation({ work }: { work: Work }) {
           <TopSuggestion work={work} assist={assist} onShowAll={seesSuggestions ? undefined : showSuggestions} />
         )}
         <PossibleOptOut data={data} />
-        {state !== "loading" && (!segment || wrapUp) && <Finished key={wrapUp?.segment.id} work={work} />}
+        {state !== "loading" && state !== "snoozed" && (!segment || wrapUp) && (
+          <Finished key={wrapUp?.segment.id} work={work} />
+        )}
         {hasComposer && <Composer work={work} handle={composer} />}
         {drop.isOver && <div className="ui-file-drop">{t("dropFiles")}</div>}
       </section>

@@ -5,6 +5,8 @@ import { useStore } from "../../../../shared/state";
 import { Button, ConfirmDialog, ErrorState, isTextField, Skeleton, useCommands } from "../../../../shared/ui";
 import { endText } from "../../../../shared/workitem";
 import { SummaryEditor } from "../assist/SummaryEditor";
+import { useFollowUpRights } from "../followup/rights";
+import { t as followUpText } from "../followup/texts";
 import { type ConversationData, nameOf } from "../model/conversationData";
 import { hasReply, unsavedNotes } from "../model/unsent";
 import type { Work } from "../model/work";
@@ -13,6 +15,7 @@ import { shortcuts } from "../shortcuts";
 import { useDesktop, useDraft } from "../state/context";
 import { t as taskText } from "../task/texts";
 import { t } from "../texts";
+import { CommandButton } from "./CommandButton";
 import { NotesField, UnsentReplyField } from "./UnsentFields";
 import { WrapUpForm } from "./WrapUpForm";
 import "./Finished.css";
@@ -54,6 +57,7 @@ export function Finished({ work }: { work: Work }) {
     [desktop, id],
   );
 
+  const { mayReopen } = useFollowUpRights(work);
   const hasNotes = draft.wrapUpNotes !== undefined || unsavedNotes(work, draft) !== "";
   return (
     <div ref={root} className="finished" tabIndex={-1}>
@@ -65,6 +69,7 @@ export function Finished({ work }: { work: Work }) {
         <>
           <div className="finished-bar">
             <p>{summarise(work)}</p>
+            {mayReopen && <CommandButton command="desktop.reopen">{followUpText("reopen")}</CommandButton>}
             {close && <Button onClick={close}>{t("close")}</Button>}
           </div>
           {hasNotes && <NotesField work={work} hint={t("notesSavedOnClose")} />}
@@ -105,6 +110,7 @@ function summarise({ segment, data }: Work): string {
 function whereabouts({ conversation, names, item }: ConversationData): string {
   if (item) return endText(item) ?? taskText("noLongerYours");
   if (!conversation || conversation.state === "ended") return t("hasEnded");
+  if (conversation.state === "snoozed") return followUpText("isSnoozed");
   if (conversation.owner) return t("isWith", { agent: nameOf(names, "agents", conversation.owner) });
   return t("isWaiting", { queue: nameOf(names, "queues", conversation.queue) });
 }

@@ -39,6 +39,7 @@ export function commandsFor(desktop: Desktop, work: Work) {
       leaveWith(() => api.post("/workitems/{id}/complete", { ...request, body: { status } })),
     end: () => leaveWith(() => api.post("/conversations/{id}/end", request)),
     transfer: (body: Target) => leaveWith(() => api.post("/conversations/{id}/transfer", { ...request, body })),
+    snooze: (until: string) => leaveWith(() => api.post("/conversations/{id}/snooze", { ...request, body: { until } })),
     completeConsult: () => leaveWith(() => api.post("/conversations/{id}/consult/complete", request)),
     consult: async (body: Target) => {
       await apply(api.post("/conversations/{id}/consult", { ...request, body }));

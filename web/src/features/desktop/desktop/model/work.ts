@@ -13,6 +13,7 @@ export type WorkState =
   | "consulting"
   | "consulted"
   | "wrapUp"
+  | "snoozed"
   | "ended"
   | "left";
 
@@ -42,13 +43,13 @@ export function describeWork(data: ConversationData, slots: readonly Slot[], me:
   const { id, conversation } = data;
   const mine = conversation?.segments.filter((segment) => segment.agent === me && segment.connectedAt) ?? [];
   const segment = conversation?.state === "ended" ? undefined : mine.find(({ state }) => state === "connected");
-  const wrapUp = findWrapUp(mine, slots, segment !== undefined);
+  const wrapUp = findWrapUp(mine, slots, segment !== undefined || conversation?.state === "snoozed");
   const isArriving = mine.length === 0 && slots.some((slot) => slot.conversation === id);
   const state = !conversation || isArriving ? "loading" : stateOf(conversation, segment, wrapUp);
   return { id, data, state, segment, wrapUp, unread: segment ? countUnread(data, segment, me) : 0 };
 }
 
-function findWrapUp(mine: readonly Segment[], slots: readonly Slot[], isConnected: boolean): WrapUp | undefined {
+function findWrapUp(mine: readonly Segment[], slots: readonly Slot[], continues: boolean): WrapUp | undefined {
   for (const segment of mine) {
     const slot = slots.find((each) => each.segment === segment.id && each.state === "wrapUp");
     // A cancelled consult leaves its segment in wrap-up although no code is owed; only a slot settles that.
@@ -58,7 +59,7 @@ function findWrapUp(mine: readonly Segment[], slots: readonly Slot[], isConnecte
     }
   }
   const last = mine.at(-1);
-  return last && !isConnected && last.role !== "consult" ? { segment: last, isRequired: false } : undefined;
+  return last && !continues && last.role !== "consult" ? { segment: last, isRequired: false } : undefined;
 }
 
 function stateOf(
@@ -67,7 +68,7 @@ function stateOf(
   wrapUp: WrapUp | undefined,
 ): WorkState {
   const { state, consult } = conversation;
-  if (!segment) return wrapUp?.isRequired ? "wrapUp" : state === "ended" ? "ended" : "left";
+  if (!segment) return wrapUp?.isRequired ? "wrapUp" : state === "ended" || state === "snoozed" ? state : "left";
   if (segment.role === "consult") return "consulted";
   if (consult && segment.role === "owner") return "consulting";
   return state === "held" || state === "parked" || state === "dialing" ? state : "active";

@@ -27,6 +27,7 @@ import { t as callText } from "../call/texts";
 import { appearanceOf } from "../channel/appearance";
 import { t as channelText } from "../channel/texts";
 import { WhyMe } from "../customer/WhyMe";
+import { t as followUpText } from "../followup/texts";
 import { type ConversationData, nameOf } from "../model/conversationData";
 import { addressBesideName, personName, skillNamesOf, titleOf, topicOf } from "../model/identity";
 import { noteSummary, offerPreview } from "../model/preview";
@@ -95,6 +96,7 @@ export function OfferCard({ offer, isFirst }: { offer: Offer; isFirst: boolean }
       </div>
       <CustomerBadges offer={offer} isUnverified={!!data.conversation?.customerUnverified} />
       <div className="offer-badges">
+        {offer.followUp && <Badge tone="accent">{followUpText("offer.followUp")}</Badge>}
         {data.item && <RiskBadge item={data.item} />}
         <AuthenticationBadge data={data} />
       </div>

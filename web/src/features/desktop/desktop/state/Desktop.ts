@@ -193,9 +193,13 @@ export class Desktop {
     if (this.unsent.isSendingNote(id)) return;
     const finished = this.live.get(id)?.data.conversation?.segments.filter(({ endedAt }) => endedAt) ?? [];
     this.closedSegments.push(...finished.map((segment) => segment.id));
+    this.unsent.discard(id);
+    this.removeFromWork(id);
+  }
+
+  private removeFromWork(id: string): void {
     this.open = this.open.filter((each) => each !== id);
     this.savedOpen.delete(id);
-    this.unsent.discard(id);
     this.track();
   }
 
@@ -380,7 +384,7 @@ export class Desktop {
   private publish(): void {
     const work = this.open.flatMap((id) => this.find(id) ?? []);
     this.conversations.set(new Map([...this.live].map(([id, { data }]) => [id, data])));
-    this.work.set(work);
+    this.work.set(work.filter(({ state }) => state !== "snoozed"));
     this.outbox.removeEchoed();
     for (const each of work) {
       const live = this.live.get(each.id);
@@ -389,6 +393,8 @@ export class Desktop {
       this.unsent.saveNotesAfterTimeout(each);
     }
     const obsolete = findObsolete(work, this.slots, (each) => each.id === this.viewed || this.unsent.exists(each));
-    if (obsolete) this.close(obsolete.id);
+    // A snoozed conversation keeps its draft.
+    if (obsolete?.state === "snoozed") this.removeFromWork(obsolete.id);
+    else if (obsolete) this.close(obsolete.id);
   }
 }

@@ -10,7 +10,7 @@ export function changedConversations(before: readonly Slot[], after: readonly Sl
   return new Set(changed.map(({ conversation }) => conversation));
 }
 
-/** Returns a conversation that no longer exists, or the oldest finished one if too many have piled up. */
+/** Returns a conversation that is snoozed or no longer exists, or the oldest finished one if too many have piled up. */
 export function findObsolete(
   work: readonly Work[],
   slots: readonly Slot[] | undefined,
@@ -18,6 +18,6 @@ export function findObsolete(
 ) {
   const idle = work.filter(({ id }) => slots && !slots.some(({ conversation }) => conversation === id));
   const finished = idle.filter((each) => (each.state === "ended" || each.state === "left") && !isNeeded(each));
-  const gone = idle.find(({ data }) => hasStatus(data.conversationError, 404));
+  const gone = idle.find(({ data, state }) => state === "snoozed" || hasStatus(data.conversationError, 404));
   return gone ?? (finished.length > maxFinished ? finished[0] : undefined);
 }

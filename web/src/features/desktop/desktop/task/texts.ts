@@ -34,7 +34,7 @@ export const t = defineTexts({
   consultHint: "You talk in the notes. You can hand the work item over afterwards.",
   "hint.paused": "Paused. The SLA clock is stopped, but the due date stays.",
   "hint.held": "On hold. Resume when you are ready.",
-  "hint.parked": "Parked. It stays yours but leaves room for other work.",
+  "hint.parked": "Parked. It stays yours until you sign out, and leaves room for other work.",
   noLongerYours: "This work item is no longer with you.",
   "signal.changed": "“{name}” was updated. Its history has the details.",
   "signal.cancelled": "“{name}” was cancelled. Stop working on it.",

@@ -1,6 +1,7 @@
 import type { Message, MessageDelivery } from "../../../../shared/api/generated";
 import { TranscriptMessage } from "../../../../shared/channels";
 import { DeliveryStatus } from "../../../../shared/ui";
+import { SendAgainButton } from "../followup/SendAgainButton";
 import { type ConversationData, nameOf } from "../model/conversationData";
 import { titleOf } from "../model/identity";
 import { useDesktop } from "../state/context";
@@ -41,7 +42,17 @@ export function StoredMessage({ message, data, isGrouped, isLastReply }: StoredM
       isGrouped={isGrouped}
       delivery={delivery?.state}
       actions={<MessageMenu data={data} message={message} />}
-      footer={choice ? t("choice", { payload: choice.payload }) : showsDelivery && status}
+      footer={
+        choice
+          ? t("choice", { payload: choice.payload })
+          : showsDelivery &&
+            status && (
+              <>
+                {status}
+                {delivery?.state === "failed" && <SendAgainButton data={data} message={message} />}
+              </>
+            )
+      }
     />
   );
 }

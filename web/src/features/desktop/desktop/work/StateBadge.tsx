@@ -10,6 +10,7 @@ const tones: Record<Exclude<WorkState, "loading">, Tone> = {
   consulting: "accent",
   consulted: "accent",
   wrapUp: "warning",
+  snoozed: "neutral",
   ended: "neutral",
   left: "neutral",
 };
