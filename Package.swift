@@ -115,6 +115,7 @@ let package = Package(
         library("Base", "Primitives"),
         library("Base", "JSONDocuments"),
         library("Base", "PhoneNumbers"),
+        library("Base", "CardNumbers", ["JSONDocuments"]),
         system("Base", "CIDN", pkgConfig: "libidn2", apt: "libidn2-dev"),
         library("Base", "MailAddresses", ["CIDN"]),
         library("Base", "TextFiles"),
@@ -162,7 +163,7 @@ let package = Package(
         library(
             "Node", "HTTPAPI",
             [
-                "ConfigurationBatches", "PhoneNumbers", "DecisionTables", "DecisionDocuments",
+                "CardNumbers", "ConfigurationBatches", "PhoneNumbers", "DecisionTables", "DecisionDocuments",
                 "Primitives", "JSONDocuments", "RuleDocuments", "Membership", "NodeLog", "Routing", "Cluster",
                 "ContactCentre", "Cryptography", "SecureTransport", hummingbirdCore, httpTypes, lifecycle, nio,
                 nioPosix, nioHTTP1, nioHTTPTypes, "HTTPServing",
@@ -200,7 +201,7 @@ let package = Package(
             cSettings: [.unsafeFlags(pangoHeaders.map { "-I/usr/\($0)" })],
             linkerSettings: pangoLibraries.map { .linkedLibrary($0) }),
         library("Apps/Libraries", "Expressions", ["JSONDocuments"]),
-        library("Apps/Libraries", "TextAnalysis", ["Primitives"]),
+        library("Apps/Libraries", "TextAnalysis", ["CardNumbers", "Primitives"]),
         library("Apps/Libraries", "SaidValues", ["MailAddresses", "PhoneNumbers", "TextAnalysis"]),
         library("Apps/Libraries", "PhoneAudio"),
         library("Apps/Libraries", "PhoneZones", ["PhoneNumbers"]),
@@ -216,7 +217,7 @@ let package = Package(
             "Apps/Core", "AppCore",
             [
                 "CCurl", "Database", "FileStorage", "TandemSDK", "APIClient", "Cryptography", "JSONDocuments",
-                "Primitives", "HTTPServing", "ServerRuntime", "ConfigurationBatches", "ChildProcesses",
+                "Primitives", "HTTPServing", "ServerRuntime", "ConfigurationBatches", "ChildProcesses", "CardNumbers",
                 hummingbird, hummingbirdCore, httpTypes, lifecycle, logging, nio, nioHTTP1, nioHTTPTypes, nioWebSocket,
             ]),
         library("Apps/Core", "TermSearch", ["Database", "TextAnalysis"]),

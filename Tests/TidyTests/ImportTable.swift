@@ -15,7 +15,7 @@ enum ImportTable {
         }
     }
 
-    private static let feature = "AppCore Database JSONDocuments TandemSDK Foundation Synchronization"
+    private static let feature = "AppCore CardNumbers Database JSONDocuments TandemSDK Foundation Synchronization"
     private static let adapter = feature + " Channels Cryptography Hummingbird MessageStore"
 
     static let rows: [String: Row] = [
@@ -27,6 +27,7 @@ enum ImportTable {
         "CShims": Row(0, ""),
         "CIDN": Row(0, ""),
         "PhoneNumbers": Row(0, ""),
+        "CardNumbers": Row(1, "JSONDocuments"),
         "PhoneZones": Row(1, "PhoneNumbers"),
         "MailAddresses": Row(1, "CIDN"),
         "TextFiles": Row(0, ""),
@@ -71,7 +72,7 @@ enum ImportTable {
             4,
             "Primitives PhoneNumbers JSONDocuments RuleDocuments Membership NodeLog Routing Cluster ContactCentre Cryptography SecureTransport HTTPTypes "
                 + "HTTPServing NIOHTTPTypesHTTP1 HummingbirdCore ServiceLifecycle NIOCore NIOPosix NIOHTTP1 Logging Synchronization ConfigurationBatches "
-                + "DecisionTables DecisionDocuments"
+                + "DecisionTables DecisionDocuments CardNumbers"
         ),
         "Simulation": Row(
             4,
@@ -105,10 +106,11 @@ enum ImportTable {
             7,
             "Primitives JSONDocuments Cryptography APIClient TandemSDK Database FileStorage HTTPTypes Hummingbird "
                 + "HummingbirdCore NIOCore NIOHTTP1 NIOHTTPTypes NIOHTTPTypesHTTP1 NIOWebSocket ServiceLifecycle Logging "
-                + "HTTPServing ServerRuntime CCurl Foundation Synchronization ConfigurationBatches ChildProcesses"),
+                + "HTTPServing ServerRuntime CCurl Foundation Synchronization ConfigurationBatches ChildProcesses CardNumbers"
+        ),
         "FlowEngine": Row(8, "Expressions JSONDocuments PhoneNumbers SaidValues TextAnalysis Foundation"),
         "SaidValues": Row(5, "MailAddresses PhoneNumbers TextAnalysis Foundation"),
-        "TextAnalysis": Row(4, "Primitives Foundation"),
+        "TextAnalysis": Row(4, "CardNumbers Primitives Foundation"),
         "PhoneAudio": Row(4, "Foundation"),
         "LanguageModels": Row(8, feature + " PhoneAudio TextAnalysis"),
         "Knowledge": Row(
@@ -248,7 +250,7 @@ enum ImportTable {
     /// Targets that are values: synchronous, with nothing ambient.
     static let pure: Set<String> = [
         "Primitives", "Routing", "Consensus", "NodeLog", "Membership", "Linearizability", "JSONDocuments",
-        "RuleDocuments", "Scenarios", "TextFiles", "ConfigurationBatches", "PhoneNumbers",
+        "RuleDocuments", "Scenarios", "TextFiles", "ConfigurationBatches", "PhoneNumbers", "CardNumbers",
         "RoutingModel", "RoutingProtocol", "Queues", "Agents", "Customers",
         "Conversations", "WorkItems", "CentreConfiguration", "DecisionTables", "DecisionDocuments", "Tables",
     ]

@@ -176,7 +176,9 @@ public struct BackupReader: Sendable {
     ) async throws -> Part {
         let place = ArchivePlace(time: rest.time, number: rest.number)
         let entries =
-            if let newest = transcript?.last {
+            if transcript?.hasOldCopies == true {
+                try await node.archivedByLeader(Self.eventsPerPage, of: entity, before: place)
+            } else if let newest = transcript?.last {
                 try await node.archived(Self.eventsPerPage, of: entity, before: place, upTo: newest)
             } else {
                 try await node.archived(Self.eventsPerPage, of: entity, before: place)
@@ -185,7 +187,12 @@ public struct BackupReader: Sendable {
         var size = Int.max / 2
         for entry in entries.reversed() {
             // Skip the messages of a deleted conversation that had the same id: a restore would refuse the record.
-            if let transcript, transcript.message(in: entry.content, by: node.world.sealer) == nil { continue }
+            // After the first page, a redaction may have replaced the key that the exported state has.
+            if let transcript, transcript.message(in: entry.content, by: node.world.sealer) == nil,
+                !transcript.hasOldCopies || rest.number == .max
+            {
+                continue
+            }
             size += entry.content.count
             if size > Self.recordBytes {
                 parts = parts + [[]]
@@ -199,7 +206,9 @@ public struct BackupReader: Sendable {
             return record(kind, of: entity.key, writer.bytes, owner)
         }
         // The node returns fewer entries than requested if they are large.
-        let isWhole = entries.count < Self.eventsPerPage && parts.count < 2
+        let isWhole =
+            entries.count < Self.eventsPerPage && parts.count < 2
+            && (transcript?.hasOldCopies != true || entries.isEmpty)
         return (records, isWhole ? nil : entries.last.map { .init(time: $0.place.time, number: $0.place.number) })
     }
 

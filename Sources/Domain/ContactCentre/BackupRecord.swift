@@ -20,6 +20,8 @@ public struct BackupRecord: Sendable, Equatable {
         case workItem
         /// Some entries of a work item's history, oldest first.
         case workItemHistory
+        /// One redaction of a conversation. Since format 25.
+        case redaction
     }
 
     public let kind: Kind

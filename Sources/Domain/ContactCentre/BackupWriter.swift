@@ -75,6 +75,15 @@ public struct BackupWriter: Sendable {
             case .view: return .known
             default: return .refused("There is no such conversation, or these are not its messages")
             }
+        case .redaction:
+            guard let command = try? RedactionCommand(decoding: record.content), case .restore = command else {
+                return Self.unreadable
+            }
+            // Unless it succeeds, the backup does not have the conversation or the message.
+            do { _ = try await Redactor(system).perform(command, on: ConversationID(record.id)) } catch is Redactor
+                .Refusal
+            {}
+            return .known
         case .conversation, .workItem:
             guard let state = content(of: record, keys) else { return Self.sealed }
             switch try await system.conversation(ConversationID(record.id)).restore(state) {

@@ -3,7 +3,7 @@ internal import NodeLog
 internal import Primitives
 internal import Routing
 
-/// Carries out the pending erasures: first in all entities, then on all disks.
+/// Carries out the pending erasures and redactions: first in all entities, then on all disks.
 ///
 /// Every node runs a driver, but only the leader of the erasure list's shard acts. Every step is idempotent, so another
 /// node can continue after a failover.
@@ -71,8 +71,10 @@ public struct ErasureDriver: Sendable {
         }
         if isKnownAgain { return order }
         await eraseEntities(of: list, &failures)
+        await finishRedactions(list.redactions)
         let purging = pending.filter { $0.stage == .purging }
-        let steps: [UInt64] = purging.map(\.step) + list.retained.compactMap(\.released)
+        let released: [UInt64] = (list.retained.map(\.released) + [list.redactions.unpurgedStep]).compactMap(\.self)
+        let steps: [UInt64] = purging.map(\.step) + released
         guard var order = order ?? steps.max().map({ Order(number: $0) }) else { return nil }
         // Retained identifiers are in no message between shards.
         if order.settled < 2, purging.contains(where: { $0.step <= order.number }) {
@@ -94,8 +96,15 @@ public struct ErasureDriver: Sendable {
         for erasure in purging where erasure.step <= order.number {
             try await system.erasures.recordProgress(erasure.number, .done, openConversations: 0)
         }
-        if !list.retained.isEmpty { try await system.erasures.recordIdentifiersPurged(through: order.number) }
+        if !released.isEmpty { try await system.erasures.recordIdentifiersPurged(through: order.number) }
         return nil
+    }
+
+    /// Takes one conversation in each round, in turns, so that a failing one delays neither the others nor erasures.
+    private func finishRedactions(_ pending: PendingRedactions) async {
+        guard !pending.conversations.isEmpty else { return }
+        let turn = Int(node.world.clock.now.microseconds.magnitude % UInt64(pending.conversations.count))
+        do { try await Redactor(system).finish(pending.conversations[turn]) } catch { delayed(error) }
     }
 
     /// Returns the erasures that meet the condition, or need an unreadable entity, to their first stage.

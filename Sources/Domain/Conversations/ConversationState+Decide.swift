@@ -79,6 +79,7 @@ package struct ConversationTurn {
             log(.reasonGiven(reason))
         case .post(let content): return post(content)
         case .putAside(let items): return restoreMessages(items)
+        case .redact(let step): return redact(step)
         case .refer(let id): return .referred(id)
         case .locate: return state.work == nil ? .unknown : .located(state.ticket, state.currentQueue)
         case .view: return state.work.map { .view(ConversationView(state, work: $0)) } ?? .unknown

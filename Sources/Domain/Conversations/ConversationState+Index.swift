@@ -14,6 +14,7 @@ extension IndexTerm {
     public static let openCallback = IndexTerm("open callback")
     /// Exempt from retention.
     public static let protected = IndexTerm("protected")
+    public static let redacted = IndexTerm("redacted")
 
     public static func queue(_ id: QueueID) -> IndexTerm { IndexTerm("queue", id.key) }
     public static func division(_ name: String) -> IndexTerm { IndexTerm("division", name) }
@@ -47,6 +48,7 @@ extension ConversationState {
         if isOpen, work.lease != nil { terms.append(.startedLeased) }
         if isOpen, isShelved { terms.append(.shelved) }
         if work.snooze != nil { terms.append(.snoozed) }
+        if transcript?.redactions.isEmpty == false { terms.append(.redacted) }
         if work.isProtected { terms.append(.protected) }
         if let customer = work.identification.customer { terms.append(.customer(customer)) }
         if let name = work.externalID { terms.append(.externalID(name)) }

@@ -106,6 +106,7 @@ public struct ConversationState: Entity, Equatable {
         case .reasonGiven(let reason): reasons.append(reason)
         case .transcriptBegun(let key): transcript = Transcript(key: key)
         case .posted(let time): transcript?.note(at: time)
+        case .redacted(let step): transcript?.apply(step)
         case .deliveryPending(let number): transcript?.deliveries.track(number)
         case .deliveryReported(let report): transcript?.deliveries.record(report)
         case .leaseGranted(let number, let until):

@@ -15,6 +15,7 @@ extension ConversationTurn {
         log(.posted(at: message.time))
         if content.sender != .customer, context.format >= .v24 { log(.deliveryPending(message.number)) }
         archived.append(transcript.archived(message, by: context.sealer))
+        if let copy = transcript.resealed(message, by: context.sealer) { archived.append(copy) }
         // Leave the message text out of the event, because erasure does not cover stored events.
         notice(
             "conversation.messagePosted",
@@ -48,11 +49,15 @@ extension ConversationTurn {
     mutating func restoreMessages(_ items: [Archived]) -> ConversationReply {
         guard let transcript = state.transcript else { return .unknown }
         var inherited: [Archived] = []
+        var isOwn = items.isEmpty || transcript.hasOldCopies
         for item in items {
-            guard let message = transcript.message(in: item.content, by: context.sealer), message.time == item.time
-            else { return .unknown }
+            // A redaction leaves copies under other keys.
+            guard let message = transcript.message(in: item.content, by: context.sealer) else { continue }
+            guard message.time == item.time else { return .unknown }
+            isOwn = true
             if message.number <= transcript.inherited { inherited.append(item) }
         }
+        guard isOwn else { return .unknown }
         archived += inherited
         return inherited.isEmpty ? take(.view) : .done
     }

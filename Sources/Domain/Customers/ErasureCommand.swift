@@ -31,13 +31,17 @@ public enum ErasureCommand: EntityCommand, Equatable {  // wire: since=23
     /// Returns all participants and a page of retained identifiers: those of these customers, or of all if none is
     /// named. It also returns their erasures.
     case retained([CustomerID], after: String)  // wire: tag=12 since=25 0.limit=RetainedIdentifiers.pageLimit
-    /// Records that no disk has the identifiers that were released up to this step.
+    /// Records that no disk has the identifiers that were released, or the keys that were replaced, up to this step.
     case identifiersPurged(UInt64)  // wire: tag=13 since=25 0.as=varint
     /// Records whether the cluster has all protections that the applications store.
     /// It changes nothing if it names a revision other than the current one, which it returns.
     case setProtectionsComplete(Bool, revision: UInt64?)  // wire: tag=14 since=25
     /// Like `ask`, but the customers' conversations become anonymous instead of being erased.
     case askKeepingConversations([CustomerID])  // wire: tag=15 since=25 0.limit=Erasure.customerLimit
+    /// Sent by a conversation whose messages must be copied under a new key.
+    case redactionBegan(ConversationID)  // wire: tag=200 since=25
+    /// Sent by a conversation that has deleted its old key, which the disks must now lose too.
+    case redactionCopied(ConversationID)  // wire: tag=201 since=25
 
     public typealias Reply = ErasureReply
     public static var kind: EntityKind { .erasures }
@@ -70,6 +74,8 @@ public enum ErasureEvent: WireValue, Equatable {  // wire: since=23
     case identifiersPurged(UInt64)  // wire: tag=8 since=25 0.as=varint
     case protectionsCompleteSet(Bool)  // wire: tag=9 since=25
     case conversationsKept(UInt64)  // wire: tag=10 since=25 0.as=varint
+    case redactionBegan(ConversationID)  // wire: tag=200 since=25
+    case redactionCopied(ConversationID)  // wire: tag=201 since=25
 }
 
 public struct ErasureReply: EntityMessage, Equatable {  // wire: since=23
@@ -85,6 +91,8 @@ public struct ErasureReply: EntityMessage, Equatable {  // wire: since=23
     /// The customers whose pending erasures all keep their conversations. Set only in the reply to `pending`.
     // wire: since=25 limit=ErasureState.pendingLimit*Erasure.customerLimit
     public var keepingConversations: [CustomerID] = []
+    /// Set only in the reply to `pending`.
+    public var redactions = PendingRedactions()  // wire: since=25
 
     /// Whether the applications may protect conversations that the cluster does not know to be protected.
     public var awaitsProtections: Bool {

@@ -106,6 +106,7 @@ public struct ErasureState: Entity, Equatable {
     private var protectionRevision: UInt64 = 0
     /// The numbers of the pending erasures that keep their customers' conversations.
     private var keeping: Set<UInt64> = []
+    private var redactions = PendingRedactions()
 
     public init(key: String) {}
 
@@ -128,6 +129,7 @@ public struct ErasureState: Entity, Equatable {
             reply.areProtectionsComplete = areProtectionsComplete
             reply.protectionRevision = protectionRevision
             reply.keepingConversations = keepingConversations
+            reply.redactions = redactions
             return Decision(reply)
         case .find(let number):
             let awaited = participants.filter { $0.unconfirmed.contains(number) }
@@ -172,7 +174,13 @@ public struct ErasureState: Entity, Equatable {
             let theirs = erasures.filter { numbers.contains($0.number) }
             return Decision(ErasureReply(theirs, participants: participants, retained: entries))
         case .identifiersPurged(let step):
-            return Decision(ErasureReply([]), events: released.isEmpty ? [] : [.identifiersPurged(step)])
+            let isAwaited = !released.isEmpty || redactions.unpurgedStep != nil
+            return Decision(ErasureReply([]), events: isAwaited ? [.identifiersPurged(step)] : [])
+        case .redactionBegan(let id):
+            let isNew =
+                !redactions.conversations.contains(id) && redactions.conversations.count < PendingRedactions.limit
+            return Decision(ErasureReply([]), events: isNew ? [.redactionBegan(id)] : [])
+        case .redactionCopied(let id): return Decision(ErasureReply([]), events: [.redactionCopied(id)])
         case .setProtectionsComplete(let new, let revision):
             var reply = ErasureReply([])
             reply.protectionRevision = protectionRevision
@@ -258,7 +266,12 @@ public struct ErasureState: Entity, Equatable {
             }
         case .retained(let number, let customer, let identifiers):
             retained.append(RetainedIdentifiers(erasure: number, customer: customer, identifiers: identifiers))
+        case .redactionBegan(let id): redactions.begin(id)
+        case .redactionCopied(let id):
+            last += 1
+            redactions.finish(id, at: last)
         case .identifiersPurged(let step):
+            redactions.purge(through: step)
             let purged = Set(retained.filter { $0.released ?? .max <= step }.map(\.erasure))
             retained.removeAll { purged.contains($0.erasure) }
             for index in erasures.indices where purged.contains(erasures[index].number) {
@@ -307,7 +320,8 @@ public struct ErasureState: Entity, Equatable {
 
     public func encodeState(into writer: inout ByteWriter) {
         let needsVersion4 = areProtectionsComplete || protectionRevision > 0 || !keeping.isEmpty
-        let version: UInt8 = needsVersion4 ? 4 : !retained.isEmpty ? 3 : participants.isEmpty ? 1 : 2
+        let withoutRedactions: UInt8 = needsVersion4 ? 4 : !retained.isEmpty ? 3 : participants.isEmpty ? 1 : 2
+        let version = redactions == PendingRedactions() ? withoutRedactions : 5
         writer.write(version)
         writer.writeVariable(last)
         writer.write(erasures)
@@ -318,10 +332,11 @@ public struct ErasureState: Entity, Equatable {
         writer.write(areProtectionsComplete)
         writer.writeVariable(protectionRevision)
         for erasure in pending { writer.write(keeping.contains(erasure.number)) }
+        if version >= 5 { writer.write(redactions) }
     }
 
     public init(key: String, decodingState reader: inout ByteReader) throws(WireError) {
-        let version = try reader.readStateVersion(of: Self.kind, newest: 4)
+        let version = try reader.readStateVersion(of: Self.kind, newest: 5)
         last = try reader.readVariable()
         erasures = try reader.readList(limit: Self.limit)
         backedUp = try reader.readOptionalNumber()
@@ -331,5 +346,6 @@ public struct ErasureState: Entity, Equatable {
         areProtectionsComplete = try reader.readFlag()
         protectionRevision = try reader.readVariable()
         for erasure in pending where try reader.readFlag() { keeping.insert(erasure.number) }
+        if version >= 5 { redactions = try reader.read() }
     }
 }

@@ -74,6 +74,6 @@ package enum MessageStore: Feature {
     }
 
     package static func install(in registry: inout Registry, _ services: Services) {
-        registry.jobs.append(Attachments(services).discardJob)
+        registry.jobs += [Attachments(services).discardJob, Redactions(services).job]
     }
 }

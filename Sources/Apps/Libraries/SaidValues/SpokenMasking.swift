@@ -14,7 +14,7 @@ package struct SpokenMasking: Sendable {
     package static func masked(_ message: String, formats: [String] = []) -> String {
         let text = Utterance(Masking.masked(message, formats: formats), language: .english)
         let cards = text.scan { text.digitRun(at: $0) }.filter { run in
-            let digits = run.groups.joined(separator: " ")
+            let digits = "card " + run.groups.joined(separator: " ")
             let isSaid = run.range.contains { text.kind($0) == .word || text[$0] == "," }
             return isSaid && Masking.masked(digits) != digits
         }

@@ -49,7 +49,7 @@ struct BackupRestore: AsyncParsableCommand {
         try confirm.confirm("\(content) of \(file) are restored to \(options.servers.joined(separator: ", ")).")
         let hasDatabase = try await applications?.begin(
             replacing: replaceApplications, clusterSurvived: clusterSurvived, erasuresKnownAt: backup.digests.knownAt)
-        let refused = applicationsOnly ? [] : try await restoreCluster(from: file, keys: backup.keys)
+        let refused = applicationsOnly ? [] : try await restoreCluster(from: file, backup)
         for (record, reason) in refused.prefix(20) { Console.complain("\(record): \(reason)") }
         if hasDatabase == false {
             guard refused.isEmpty || skipRefused else {
@@ -88,9 +88,9 @@ struct BackupRestore: AsyncParsableCommand {
 
     /// Returns the records that the cluster refused.
     private func restoreCluster(
-        from file: String, keys known: [String: JSONValue]
+        from file: String, _ backup: VerifiedBackup
     ) async throws -> [(record: String, reason: String)] {
-        var run = RestoreRun(keys: known, client: try options.client())
+        var run = RestoreRun(keys: backup.keys, client: try options.client())
         for kind in RestoreRun.kinds {
             try await BackupFile.read(file, .records, identity: encryption.identity) { record in
                 if record["kind"]?.shown == kind { try await run.take(record) }
@@ -98,6 +98,8 @@ struct BackupRestore: AsyncParsableCommand {
             try await run.finish(kind)
         }
         let tally = run.tally
+        for record in backup.redactions.restoredRecords { try await run.take(record) }
+        try await run.finish("redaction")
         Console.say(
             "\(tally.restored) records are restored, \(tally.known) were there already, and \(tally.forgotten) belong to customers "
                 + "who were forgotten.")

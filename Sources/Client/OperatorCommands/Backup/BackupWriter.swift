@@ -122,13 +122,18 @@ struct BackupWriter {
         let lock = try PrivateFile.lockFolder(of: path)
         defer { try? lock.close() }
         var digests = ErasureDigests()
+        var redactions = KeptRedactions()
         // The applications may have lost their database. A missing or damaged file is replaced all the same.
-        _ = try? await BackupFile.read(path, .keys, identity: identity) { digests.take($0) }
+        _ = try? await BackupFile.read(path, .keys, identity: identity) {
+            digests.take($0)
+            redactions.take($0)
+        }
         var obstacle: String?
         let (count, first) = try await write(path, .keys, of: "backups/keys") { page in
             obstacle = try await digests.download(from: client)
             if obstacle == nil { digests.knownAt = page["asOf"]?.shown }
-            return digests.records
+            try await redactions.download(from: client)
+            return digests.records + redactions.records
         }
         return WrittenKeys(
             holders: count, lastErasure: first["lastErasure"] ?? .null,

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Foundation
 import JSONDocuments
+import Primitives
 
 /// A backup whose files were read to their ends, and belong together.
 struct VerifiedBackup {
@@ -11,15 +12,18 @@ struct VerifiedBackup {
     /// By ``RestoreRun/holder(of:)``.
     let keys: [String: JSONValue]
     let digests: ErasureDigests
+    let redactions: KeptRedactions
     /// Nil without the applications' part.
     let manifest: JSONValue?
 
     init(_ file: String, keys keyFile: String, identity: String?, clusterOnly: Bool = false) async throws {
         var keys: [String: JSONValue] = [:]
         var digests = ErasureDigests()
+        var redactions = KeptRedactions()
         let keysHeader = try await BackupFile.read(keyFile, .keys, identity: identity) { record in
             if let holder = RestoreRun.holder(of: record) { keys[holder] = record["keys"] }
             digests.take(record)
+            redactions.take(record)
         }
         var records = 0
         header = try await BackupFile.read(file, .records, identity: identity) { _ in records += 1 }
@@ -37,10 +41,12 @@ struct VerifiedBackup {
                 throw CommandFailure(.failed, "\(part) belongs to a backup of another cluster; nothing was done.")
             }
         }
-        format = max(header.format, keysHeader.format)
+        let ofRedactions = redactions.records.isEmpty ? 0 : FormatVersion.v25.rawValue
+        format = max(header.format, keysHeader.format, ofRedactions)
         self.records = records
         self.keys = keys
         self.digests = digests
+        self.redactions = redactions
         self.manifest = manifest
     }
 }

@@ -19,6 +19,8 @@ public struct Message: Decodable, Sendable {
     public let payload: String?
     /// Present on messages to the customer.
     public let delivery: MessageDelivery?
+    /// True if the text and files are placeholders.
+    public let redacted: Bool?
 }
 
 /// The progress of a message to the customer.
@@ -75,6 +77,8 @@ public struct Attachment: Codable, Sendable {
     public var name: String
     public var contentType: String
     public var url: String
+    /// True for the placeholder of a redacted file.
+    public var redacted: Bool?
 
     public init(name: String, contentType: String, url: String) {
         self.name = name

@@ -7,6 +7,8 @@ public struct Organization: Codable, Sendable {
     /// Retention periods that replace those of the nodes; 36,500 is for ever. Saving nil keeps them. They need floor 3.
     public var conversationDays: Int?
     public var journeyDays: Int?
+    /// `mask` or `keep`. Saving nil keeps it. Needs version floor 3.
+    public var cardNumbers: String?
 
     public init(country: String? = nil, timeZone: String? = nil) { (self.country, self.timeZone) = (country, timeZone) }
 }

@@ -34,6 +34,7 @@ public struct EventType: RawRepresentable, Codable, Hashable, Sendable {
     public static let conversationMonitorEnded = Self(rawValue: "com.tandem.conversation.monitorEnded.v1")
     public static let conversationNotReached = Self(rawValue: "com.tandem.conversation.notReached.v1")
     public static let conversationParked = Self(rawValue: "com.tandem.conversation.parked.v1")
+    public static let conversationRedacted = Self(rawValue: "com.tandem.conversation.redacted.v1")
     public static let conversationReopened = Self(rawValue: "com.tandem.conversation.reopened.v1")
     public static let conversationResumed = Self(rawValue: "com.tandem.conversation.resumed.v1")
     public static let conversationSnoozeEnded = Self(rawValue: "com.tandem.conversation.snoozeEnded.v1")

@@ -10,6 +10,7 @@ extension OrganizationSettings {
         if self.timeZone != nil { added.insert(0) }
         if self.conversationDays != nil { added.insert(1) }
         if self.journeyDays != nil { added.insert(2) }
+        if self.cardNumbers != nil { added.insert(3) }
         added.write(.beforeField, into: &writer)
         writer.write(self.country)
         if added.contains(0) {
@@ -26,6 +27,10 @@ extension OrganizationSettings {
             writer.write(self.journeyDays != nil)
             if let value = self.journeyDays { writer.write(UInt64(clamping: value)) }
         }
+        if added.contains(3) {
+            writer.require(.v25)
+            writer.write(self.cardNumbers)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -34,6 +39,25 @@ extension OrganizationSettings {
         self.timeZone = added.take(0) ? try reader.readOptional() : nil
         self.conversationDays = added.take(1) ? (try reader.readFlag() ? UInt16(clamping: try reader.read(UInt64.self)) : nil) : nil
         self.journeyDays = added.take(2) ? (try reader.readFlag() ? UInt16(clamping: try reader.read(UInt64.self)) : nil) : nil
+        self.cardNumbers = added.take(3) ? try reader.readOptional() : nil
         try added.finish("added field of organization settings")
+    }
+}
+
+extension CardNumberHandling {
+    public func encode(into writer: inout ByteWriter) {
+        writer.require(.v25)
+        switch self {
+        case .mask: writer.write(0 as UInt8)
+        case .keep: writer.write(1 as UInt8)
+        }
+    }
+
+    public init(from reader: inout ByteReader) throws(WireError) {
+        switch try reader.read(UInt8.self) {
+        case 0: self = .mask
+        case 1: self = .keep
+        case let tag: throw .unknownTag("card number handling", Int(tag))
+        }
     }
 }

@@ -223,6 +223,11 @@ public distributed actor Conversation: EntityActor {
         _ = try await send(.erase(customer))
     }
 
+    /// Performs a step of a redaction. Replies with the view, `unknown` or `crowded`.
+    distributed func redact(_ step: RedactionCommand) async throws -> ConversationReply {
+        try await send(.redact(step))
+    }
+
     /// Returns the encoded state, or nil if the conversation does not exist.
     distributed func exportState() async throws -> [UInt8]? {
         guard case .copy(let state) = try await send(.copy) else { return nil }

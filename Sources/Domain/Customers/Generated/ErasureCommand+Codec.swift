@@ -67,6 +67,14 @@ extension ErasureCommand {
             writer.require(.v25)
             writer.write(15 as UInt8)
             writer.write(value0)
+        case .redactionBegan(let value0):
+            writer.require(.v25)
+            writer.write(200 as UInt8)
+            value0.encode(into: &writer)
+        case .redactionCopied(let value0):
+            writer.require(.v25)
+            writer.write(201 as UInt8)
+            value0.encode(into: &writer)
         }
     }
 
@@ -105,6 +113,8 @@ extension ErasureCommand {
                 try reader.readFlag(),
                 revision: (try reader.readFlag() ? try reader.read(UInt64.self) : nil))
         case 15: self = .askKeepingConversations(try reader.readList(limit: Erasure.customerLimit))
+        case 200: self = .redactionBegan(try reader.read())
+        case 201: self = .redactionCopied(try reader.read())
         case let tag: throw .unknownTag("erasure command", Int(tag))
         }
     }
@@ -156,6 +166,14 @@ extension ErasureEvent {
             writer.require(.v25)
             writer.write(10 as UInt8)
             writer.writeVariable(value0)
+        case .redactionBegan(let value0):
+            writer.require(.v25)
+            writer.write(200 as UInt8)
+            value0.encode(into: &writer)
+        case .redactionCopied(let value0):
+            writer.require(.v25)
+            writer.write(201 as UInt8)
+            value0.encode(into: &writer)
         }
     }
 
@@ -179,6 +197,8 @@ extension ErasureEvent {
         case 8: self = .identifiersPurged(try reader.readVariable())
         case 9: self = .protectionsCompleteSet(try reader.readFlag())
         case 10: self = .conversationsKept(try reader.readVariable())
+        case 200: self = .redactionBegan(try reader.read())
+        case 201: self = .redactionCopied(try reader.read())
         case let tag: throw .unknownTag("erasure event", Int(tag))
         }
     }
@@ -192,6 +212,7 @@ extension ErasureReply {
         if self.areProtectionsComplete != false { added.insert(2) }
         if self.protectionRevision != 0 { added.insert(3) }
         if !self.keepingConversations.isEmpty { added.insert(4) }
+        if self.redactions != PendingRedactions() { added.insert(5) }
         added.write(.beforeField, into: &writer)
         writer.write(self.erasures)
         writer.write(self.last != nil)
@@ -216,6 +237,10 @@ extension ErasureReply {
             writer.require(.v25)
             writer.write(self.keepingConversations)
         }
+        if added.contains(5) {
+            writer.require(.v25)
+            self.redactions.encode(into: &writer)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -227,6 +252,7 @@ extension ErasureReply {
         self.areProtectionsComplete = added.take(2) ? try reader.readFlag() : false
         self.protectionRevision = added.take(3) ? try reader.readVariable() : 0
         self.keepingConversations = added.take(4) ? try reader.readList(limit: ErasureState.pendingLimit*Erasure.customerLimit) : []
+        self.redactions = added.take(5) ? try reader.read() : PendingRedactions()
         try added.finish("added field of erasure reply")
     }
 }

@@ -7,6 +7,8 @@ extension Transcript {
     public func encode(into writer: inout ByteWriter) {
         var added = AddedFields()
         if self.deliveries != DeliveryLog() { added.insert(0) }
+        if !self.redactions.isEmpty { added.insert(1) }
+        if self.resealing != nil { added.insert(2) }
         added.write(.beforeField, into: &writer)
         writer.write(bytes: self.key)
         writer.writeVariable(self.count)
@@ -15,6 +17,14 @@ extension Transcript {
         if added.contains(0) {
             writer.require(.v24)
             self.deliveries.encode(into: &writer)
+        }
+        if added.contains(1) {
+            writer.require(.v25)
+            writer.write(self.redactions)
+        }
+        if added.contains(2) {
+            writer.require(.v25)
+            writer.write(self.resealing)
         }
     }
 
@@ -25,6 +35,8 @@ extension Transcript {
         self.inherited = try reader.readVariable()
         self.last = try reader.readInstant()
         self.deliveries = added.take(0) ? try reader.read() : DeliveryLog()
+        self.redactions = added.take(1) ? try reader.readList(limit: Redaction.limit) : []
+        self.resealing = added.take(2) ? try reader.readOptional() : nil
         try added.finish("added field of transcript")
     }
 }

@@ -11,7 +11,9 @@ struct AuditedChangeBody {
         "serviceLine", "skill", "treatment", "utilization", "workbin", "worktype", "wrapUpCode",
     ]
     static let kinds =
-        configurationKinds + ["backup", "cluster", "erasureParticipant", "joinToken", "node", "operation", "shard"]
+        configurationKinds + [
+            "backup", "cluster", "erasureParticipant", "joinToken", "node", "operation", "redaction", "shard",
+        ]
 
     static let schema = Schema.object(
         "AuditedChange",

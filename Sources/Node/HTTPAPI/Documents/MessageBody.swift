@@ -6,7 +6,12 @@ import Routing
 enum MessageBody {
     static func views(_ messages: [PostedMessage], in conversation: ConversationView) -> [JSONValue] {
         let deliveries = conversation.transcript?.deliveries
-        return messages.map { view($0, deliveries?.state(of: $0.number), reason: deliveries?.reason(of: $0.number)) }
+        return messages.map { message in
+            let body = view(
+                message, deliveries?.state(of: message.number), reason: deliveries?.reason(of: message.number))
+            guard conversation.transcript?.isRedacted(message.number) == true else { return body }
+            return .object((body.members ?? []) + [.init("redacted", true)])
+        }
     }
 
     static func view(_ message: PostedMessage, _ delivery: DeliveryState?, reason: String? = nil) -> JSONValue {
@@ -17,7 +22,10 @@ enum MessageBody {
             "text": .text(content.text),
             "attachments": .list(
                 content.attachments.map {
-                    ["name": .text($0.name), "contentType": .text($0.contentType), "url": .text($0.url)]
+                    .fields([
+                        "name": .text($0.name), "contentType": .text($0.contentType), "url": .text($0.url),
+                        "redacted": $0.isRedacted ? .flag(true) : nil,
+                    ])
                 }),
         ])
         var members = (plain.members ?? []) + StructuredContentBody.members(of: content)

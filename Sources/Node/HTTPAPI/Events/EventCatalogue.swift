@@ -92,6 +92,7 @@ enum EventCatalogue {
             "conversation.deliveryChanged", "firstNumber number state",
             "Delivery states changed in this range of messages."
         ),
+        ("conversation.redacted", "number? file? record?", "A message, a file or a record was redacted."),
         ("conversation.messageAsked", "queue", "The customer is to be asked to leave a message."),
         ("conversation.interactionAdded", "interaction agent", "A second medium was added."),
         ("conversation.callbackAgreed", "", "Waiting became a callback."),
@@ -144,7 +145,8 @@ enum EventCatalogue {
 
     private static func schema(of field: String, in event: String) -> Schema {
         switch field {
-        case "version", "epoch", "attempt", "number", "firstNumber", "lease", "ticket", "escalations", "step": .count
+        case "version", "epoch", "attempt", "number", "firstNumber", "file", "lease", "ticket", "escalations", "step":
+            .count
         case "talkSeconds", "holdSeconds", "afterContactWorkSeconds", "targetSeconds", "businessValue": .anyNumber
         case "onQueue", "degraded", "subscribed", "external", "busy", "paused", "terminal", "unverified": .flag
         case "priority": .priority

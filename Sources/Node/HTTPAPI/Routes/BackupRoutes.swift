@@ -39,6 +39,14 @@ enum BackupRoutes {
                             "Only on the first page. Send it back to confirm that the keys are stored.")))
             ], handler: readKeys),
         Route(
+            method: "GET", template: "\(path)/redactions", summary: "Read the next page of redactions for the key file",
+            roles: [.admin], query: [RedactionRoutes.cursor],
+            answers: [
+                .init(
+                    status: 200, note: "Restore these records after those of any older backup.",
+                    schema: .backup("BackupRedactionPage", .backupRecord))
+            ], handler: readRedactions),
+        Route(
             method: "POST", template: "\(path)/keys/written",
             summary: "Confirm that the downloaded keys have replaced all older copies",
             roles: [.admin],
@@ -92,6 +100,13 @@ enum BackupRoutes {
         }
         // Keys are still encoded as in format 23, so the newest file of keys also opens old backups in an old release.
         return try await page(items, .v23, next, lastErasure: last, services)
+    }
+
+    private static func readRedactions(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        let (views, next) = try await Redactor(services.system)
+            .conversations(after: request.query["cursor"] ?? "", limit: RedactionRoutes.pageLength)
+        let items = views.flatMap(BackupRecord.redactions).map { view($0, .v25) }
+        return try await page(items, services.node.format, next, services)
     }
 
     private static func wroteKeys(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {

@@ -114,7 +114,8 @@ extension CustomerRoutes {
 
     private static func tellAll(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let centre = try await services.rules()
-        let batch = LineBatch(thing: "an event", schema: .customerEvent) { line in
+        let batch = LineBatch(thing: "an event", schema: .customerEvent) { given in
+            let line = try await CardMasking.masked(given, services)
             let event = try JourneyBody.read(line.body, centre, at: services.now)
             try await tell(event, of: line.body["customer"]?.text ?? "", line, services)
             return (201, nil)

@@ -9,7 +9,7 @@ enum OrganizationRoutes {
     private static let path = "\(Route.base)/organization"
     static let schema = JSONCodec.object(OrganizationSettings.json).schema
     /// A client that does not know these fields must not reset them.
-    static let keptFields = ["timeZone", "conversationDays", "journeyDays"]
+    static let keptFields = ["timeZone", "conversationDays", "journeyDays", "cardNumbers"]
 
     static let routes: [Route] = [
         Route(

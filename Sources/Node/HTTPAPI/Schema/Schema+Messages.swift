@@ -15,6 +15,7 @@ extension Schema {
                 .required("name", .text(1...255)), .required("contentType", .text(1...127), "As image/png."),
                 .required(
                     "url", .text(9...2_048, attachmentAddress), "The file's location. The cluster never fetches it."),
+                .optional("redacted", .flag, "Set by Tandem on the placeholder of a redacted file."),
             ]), 0...MessageContent.attachmentLimit, unique: nil)
 
     /// An https address without credentials, which could disguise its host.
@@ -71,7 +72,8 @@ extension Schema {
             ),
             .required(
                 "text", words,
-                "Plain text, stored unchanged: escape it for display. Can be empty only with attachments."),
+                "Plain text, stored unchanged except for card numbers: escape it for display. Can be empty only with attachments."
+            ),
             .optional("attachments", attachments),
             .optional("quickReplies", quickReplies), .optional("cards", cards, "Several cards form a carousel."),
             .optional("choice", newChoice, "The quick reply or card button that the customer selected."),
@@ -92,6 +94,7 @@ extension Schema {
             .optional(
                 "delivery", .object("MessageDelivery", [.required("state", deliveryState), failureReason]),
                 "Present on messages to the customer."),
+            .optional("redacted", .flag, "The text and files are placeholders."),
         ])
 
     static let transcript = Schema.object(

@@ -23,6 +23,7 @@ package enum APIRoutes {
             ConversationRoutes.names, CustomerRoutes.ofConversation, CustomerLinkRoutes.routes, [AuditRoutes.route],
             CustomerCardRoutes.routes, [CustomerHistoryRoute.route],
             LeaseRoutes.routes, [DeliveryRoute.route], FollowUpRoutes.routes,
+            RedactionRoutes.routes, [CardMasking.route],
             ErasureParticipantRoutes.routes, LegalHoldRoutes.routes, RetentionRoutes.routes, CustomerIndexRoutes.routes,
             [CallbackRoutes.followUp],
             [WorkItemListRoute.route, WorkItemSummaryRoute.route],
@@ -32,7 +33,7 @@ package enum APIRoutes {
             ClusterRoutes.routes, [WhoAmIRoute.route], RightsChangeRoutes.routes,
             ShardRoutes.routes, PlacementRoutes.routes, JoinRoutes.routes, BackupRoutes.routes,
         ]
-        return parts.flatMap(\.self).map(InterventionRoutes.audited)
+        return parts.flatMap(\.self).map(InterventionRoutes.audited).map(CardMasking.masked)
     }()
 
     /// The route table's summary of one route, for comparison with the OpenAPI document.

@@ -39,11 +39,24 @@ struct TranscriptReader {
         return page
     }
 
+    /// Returns nil if the message has expired or is lost.
+    func message(_ number: UInt64) async throws -> PostedMessage? {
+        var cursor: ArchiveList.Cursor? = .start
+        while let start = cursor {
+            var budget = Budget(messages: 200, bytes: 1 << 20)
+            let page = try await page(from: start, after: number - 1, in: &budget)
+            if let last = page.messages.last, last.number == number { return last }
+            cursor = page.next
+        }
+        return nil
+    }
+
     private func read(
         _ transcript: Transcript, _ start: ArchiveList.Cursor, _ seen: UInt64, _ budget: inout Budget
     ) async throws -> (messages: [PostedMessage], next: ArchiveList.Cursor?) {
         let wanted = min(Int(clamping: transcript.count - seen), budget.messages)
-        var list = ArchiveList([view.id.entity], after: start, count: wanted, upTo: transcript.last, node)
+        let copies = min(transcript.redactions.count + 1, 20)
+        var list = ArchiveList([view.id.entity], after: start, count: wanted * copies, upTo: transcript.last, node)
         if start == .start, wanted > 0 {
             // A replica holds only committed messages. If it has all wanted ones, no leader or file need be read.
             let local = await node.archivedInMemory(wanted, of: view.id.entity)
@@ -53,9 +66,13 @@ struct TranscriptReader {
         var (messages, cursor) = ([PostedMessage](), start)
         while budget.messages > 0, budget.bytes > 0 {
             // Retention has removed the older ones.
-            guard let item = try await list.next(writtenSince: view.created),
-                let message = transcript.message(in: item.content, by: node.world.sealer), message.number > seen
-            else { return (messages, nil) }
+            guard let item = try await list.next(writtenSince: view.created) else { return (messages, nil) }
+            guard let message = transcript.message(in: item.content, by: node.world.sealer) else {
+                // It is a redaction's copy under another key, or belongs to an earlier conversation with this id.
+                if item.cursor.place.time >= view.created.microseconds { continue }
+                return (messages, nil)
+            }
+            guard message.number > seen else { return (messages, nil) }
             messages.append(message)
             cursor = item.cursor
             budget = Budget(messages: budget.messages - 1, bytes: budget.bytes - message.content.size)

@@ -32,7 +32,7 @@ extension WorkItemRoutes {
     private static func createAll(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let showsIDs = request.query["view"] == "ids"
         var batch = LineBatch(thing: "a work item", schema: .newWorkItem) { line in
-            let answer = try await create(line, services, isInBatch: true)
+            let answer = try await create(CardMasking.masked(line, services), services, isInBatch: true)
             guard let item = answer.json else { throw Problem.failure() }
             return (answer.status, showsIDs ? item["id"] : item)
         }

@@ -22,6 +22,8 @@ public struct ShardMap: Sendable, Equatable {
     public let founding: UInt64
     /// The version floor, which selects the format that nodes write. It is in every member's range, and only rises.
     public package(set) var floor: UInt32
+    /// Whether the cluster began at format 25 or later, instead of being upgraded to it.
+    public private(set) var isFoundedAtV25 = false
     /// All nodes that are part of the cluster, in order of their names.
     public package(set) var members: [ClusterMember]
     /// The number that the next node gets; numbers are never used again.
@@ -65,6 +67,7 @@ public struct ShardMap: Sendable, Equatable {
         guard format.floor > floor else { return self }
         var map = ShardMap(shardCount: shardCount, nodes: nodes, replicationFactor: replicationFactor, format: format)
         map.epoch = epoch + 1
+        map.isFoundedAtV25 = format >= .v25
         return map
     }
 
@@ -247,9 +250,11 @@ package struct ReplicaName: Sendable, Hashable, WireValue {
 
 extension ShardMap: WireValue {
     private static let version: UInt8 = 2
+    /// The same layout, for a cluster that was founded at format 25.
+    private static let foundedVersion: UInt8 = 3
 
     public func encode(into writer: inout ByteWriter) {
-        writer.write(Self.version)
+        writer.write(isFoundedAtV25 ? Self.foundedVersion : Self.version)
         writer.write(epoch)
         writer.write(shardCount)
         writer.writeCount(replicationFactor)
@@ -263,7 +268,10 @@ extension ShardMap: WireValue {
     /// - Throws: ``WireError``, also for a map that violates the registry's invariants.
     public init(from reader: inout ByteReader) throws(WireError) {
         let version = try reader.read(UInt8.self)
-        guard version == Self.version else { throw .unknownTag("version of a shard map", Int(version)) }
+        isFoundedAtV25 = version == Self.foundedVersion
+        guard version == Self.version || isFoundedAtV25 else {
+            throw .unknownTag("version of a shard map", Int(version))
+        }
         epoch = try reader.read(UInt64.self)
         shardCount = try reader.read(UInt32.self)
         guard (1...1_024).contains(shardCount), shardCount & (shardCount - 1) == 0 else {

@@ -24,7 +24,9 @@ struct ErasureConsumer: FeedConsumer {
     private static let lookupAttempts = 5
 
     let name = "erasure"
-    let eventTypes: EventSelection = ["erasure", "conversation.erased", "conversation.deleted", "customer.erased"]
+    let eventTypes: EventSelection = [
+        "erasure", "conversation.erased", "conversation.deleted", "conversation.redacted", "customer.erased",
+    ]
     let batchInterval = Duration.seconds(1)
     let needsEveryEvent = true
     let services: Services
@@ -66,6 +68,7 @@ struct ErasureConsumer: FeedConsumer {
             try await digests.add(conversation: id, at: isTimely ? time : nil, in: transaction)
         }
         try await erase(times.keys.sorted(), in: transaction)
+        try await Redactions(services).schedule(conversations(.conversationRedacted).map(\.id), in: transaction)
         let expired = conversations(.conversationDeleted)
         try await expire(expired.map(\.id), in: transaction)
         try await doubts.remove(missing: expired, in: transaction)
@@ -86,6 +89,7 @@ struct ErasureConsumer: FeedConsumer {
         let unconfirmed = try await cluster.registerErasureParticipant(Self.participant).unconfirmed
         // The cluster can be a new one.
         try await services.jobs.schedule(ProtectionTransfer.name, key: "", at: services.now)
+        try await Redactions(services).scheduleAll(in: database)
         // An unknown conversation stays: an empty or wrong cluster must not make the applications delete their data.
         try await lookUpStoredConversations(in: database) { erased, unknown in
             if !unknown.isEmpty { try await database.transaction { try await doubts.add(missing: unknown, in: $0) } }
@@ -169,6 +173,7 @@ struct ErasureConsumer: FeedConsumer {
             }
         }
         try await ErasedIdentifiers(services).eraseFromRestored(in: transaction)
+        try await Redactions(services).applyToRestored(in: transaction)
     }
 
     /// Settles the backup's doubtful erasures whose time has become known since.

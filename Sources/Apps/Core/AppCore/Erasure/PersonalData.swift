@@ -24,6 +24,10 @@ package protocol PersonalData: Sendable {
     /// Returns the same data for the export of a customer, whose merged records have these ids.
     func export(customers: [String], limit: Int) -> KeyValuePairs<String, SQL>
 
+    /// Deletes the copies of redacted parts, or rebuilds them from the cluster, which no longer returns those parts.
+    /// It gets all of the conversation's redactions, and must be safe to repeat.
+    func redact(_ redactions: [Redaction], of conversation: String, in transaction: Transaction) async throws
+
     /// Runs before a restore stores a file. If the content shows that it was erased, this deletes its row.
     func willRestore(file: String, content: [UInt8]) async throws
     /// Runs before this instance forwards a request to erase the customer. The cluster can still refuse it.
@@ -37,6 +41,7 @@ extension PersonalData {
     package func erase(customers: [String], in transaction: Transaction) async throws {}
     package func export(customers: [String], limit: Int) -> KeyValuePairs<String, SQL> { [:] }
     package func willRestore(file: String, content: [UInt8]) async throws {}
+    package func redact(_ redactions: [Redaction], of conversation: String, in transaction: Transaction) async throws {}
     package func willErase(customer: String) async {}
     package func hasFinished(_ erasure: AwaitedErasure) async throws -> Bool { true }
 

@@ -104,6 +104,7 @@ package struct Settings: APIModel {
     package let outbound: Outbound
     package let mail: Mail
     package let voice: Voice?
+    package let virusScanner: VirusScanner?
     let api: API
     package let health: Health
     /// The features that this instance runs; nil is all of them.
@@ -164,6 +165,7 @@ package struct Settings: APIModel {
                 "does not exist; web/build makes it")
         }
         return problems + mail.problems() + health.problems() + (voice?.problems() ?? [])
+            + (virusScanner?.problems() ?? [])
     }
 
     /// Reads a file that holds a key, without a byte order mark or surrounding white space.

@@ -1,14 +1,17 @@
-/// Hides payment card numbers, US social security numbers, IBANs and codes of given formats.
+import CardNumbers
+
+/// Hides payment card numbers with their security codes, US social security numbers, IBANs and codes of given formats.
 package enum Masking {
     package static let placeholder = "••••••"
-    private static let cardLengths = 13...19
 
-    package static func masked(_ text: String, formats: [String] = []) -> String {
+    /// - Parameter earlier: the same writer's previous messages, newest first. A code can follow a card in those.
+    package static func masked(_ text: String, formats: [String] = [], after earlier: [String] = []) -> String {
         let characters = Array(text)
         let ofFormats: [Range<Int>] = formats.flatMap { TextFormat($0).matches(in: characters).map(\.range) }
         let groups = digitGroups(in: characters)
         let ranges =
-            ofFormats + cards(groups, characters) + socialSecurityNumbers(groups, characters) + ibans(in: characters)
+            ofFormats + socialSecurityNumbers(groups, characters)
+            + paymentDetails(in: text, beside: .init(after: earlier))
         return ranges.isEmpty ? text : hiding(ranges, in: characters)
     }
 
@@ -40,34 +43,6 @@ package enum Masking {
         return groups
     }
 
-    /// Finds the numbers that pass the Luhn check, also if an expiry date or another number adjoins them.
-    private static func cards(_ groups: [[Range<Int>]], _ text: [Character]) -> [Range<Int>] {
-        var found: [Range<Int>] = []
-        for group in groups {
-            for first in group.indices where isApart(text, at: group[first].lowerBound - 1) {
-                var digits: [Int] = []
-                for run in group[first...] {
-                    digits += text[run].prefix(cardLengths.upperBound + 1).compactMap(\.wholeNumberValue)
-                    if digits.count > cardLengths.upperBound { break }
-                    guard cardLengths.contains(digits.count), (2...6).contains(digits[0]),
-                        isApart(text, at: run.upperBound)
-                    else { continue }
-                    let sum = digits.reversed().enumerated().reduce(0) { sum, item in
-                        let value = item.offset % 2 == 1 ? item.element * 2 : item.element
-                        return sum + value / 10 + value % 10
-                    }
-                    if sum % 10 == 0 { found.append(group[first].lowerBound..<run.upperBound) }
-                }
-            }
-        }
-        return found
-    }
-
-    /// Whether a number that ends beside this position is no part of a longer code or a phone number.
-    private static func isApart(_ text: [Character], at index: Int) -> Bool {
-        !text.indices.contains(index) || !(text[index].isHexDigit || text[index] == "+")
-    }
-
     /// Nine digits without separators count only in a text that names them.
     private static func socialSecurityNumbers(_ groups: [[Range<Int>]], _ text: [Character]) -> [Range<Int>] {
         var found: [Range<Int>] = []
@@ -87,32 +62,13 @@ package enum Masking {
         return found
     }
 
-    /// Finds two letters, two digits and 11 to 30 further characters that pass the check of ISO 7064, MOD 97-10.
-    private static func ibans(in text: [Character]) -> [Range<Int>] {
-        func value(_ index: Int) -> Int? { index < text.count ? Int(String(text[index]), radix: 36) : nil }
-        func appending(_ remainder: Int, _ value: Int) -> Int { (remainder * (value < 10 ? 10 : 100) + value) % 97 }
-        var found: [Range<Int>] = []
-        for start in text.indices.dropLast(14) where text[start].isLetter && text[start + 2].isWholeNumber {
-            let head = (start..<start + 4).compactMap(value)
-            guard head.map({ $0 < 10 }) == [false, false, true, true], start == 0 || value(start - 1) == nil else {
-                continue
-            }
-            var position = start + 4
-            var count = 0
-            var remainder = 0
-            while count < 30 {
-                if position < text.count, text[position] == " " { position += 1 }
-                guard let next = value(position) else { break }
-                position = position + 1
-                count = count + 1
-                remainder = appending(remainder, next)
-                let isHexadecimal =
-                    text[start..<position].allSatisfy { $0.isHexDigit && !$0.isUppercase } && count == 28
-                if count >= 11, !isHexadecimal, value(position) == nil, head.reduce(remainder, appending) == 1 {
-                    found.append(start..<position)
-                }
-            }
-        }
-        return found
+    /// Returns the ranges of characters that cover the cards, their codes and the IBANs.
+    private static func paymentDetails(in text: String, beside neighbour: CardMask.Neighbour) -> [Range<Int>] {
+        let ranges =
+            CardMask().findings(in: text, beside: neighbour).map(\.range)
+            + BankAccounts.ranges(in: Array(text.unicodeScalars))
+        guard !ranges.isEmpty else { return [] }
+        let characterAt: [Int] = text.enumerated().flatMap { repeatElement($0, count: $1.unicodeScalars.count) }
+        return ranges.map { characterAt[$0.lowerBound]..<characterAt[$0.upperBound - 1] + 1 }
     }
 }

@@ -1,0 +1,96 @@
+internal import Primitives
+
+/// Removes parts of a transcript for good (docs/decisions/0028-forgetting.md).
+extension ConversationTurn {
+    /// Shorter sentences are too common to count as quotations.
+    private static let shortestQuotation = 12
+
+    mutating func redact(_ command: RedactionCommand) -> ConversationReply {
+        switch command {
+        case .begin(let part):
+            guard part.number.map({ $0 > 0 && $0 <= state.transcript?.count ?? 0 }) ?? true else { return .unknown }
+            return add(Redaction(part, at: context.now))
+        case .restore(let redaction, let created):
+            // A message that the backup lacks is gone, and its number can belong to a new one.
+            guard created == state.created, redaction.part.number ?? 0 <= state.transcript?.inherited ?? 0 else {
+                return .unknown
+            }
+            return add(redaction)
+        case .copy(let items, let progress, let isLast):
+            if let progress, progress == state.transcript?.resealing?.progress { copy(items, isLast: isLast) }
+            // Also if it was finished, erased or deleted before, so that the list never waits for ever.
+            if state.transcript?.resealing == nil { report(.redactionCopied(state.id)) }
+            return take(.view)
+        }
+    }
+
+    private mutating func add(_ redaction: Redaction) -> ConversationReply {
+        guard state.exists, !state.isErased else { return .unknown }
+        let known = state.transcript?.redactions ?? []
+        let whole = redaction.part.number.map(Redaction.Part.message)
+        if !known.contains(where: { $0.part == redaction.part || $0.part == whole }) {
+            guard known.count < Redaction.limit else { return .crowded }
+            if state.transcript == nil { log(.transcriptBegun(key: context.sealer.newKey())) }
+            log(.redacted(.added(redaction, key: whole == nil ? nil : context.sealer.newKey())))
+            notice("conversation.redacted", redaction.part.noticeFields)
+        }
+        if state.transcript?.resealing != nil { report(.redactionBegan(state.id)) }
+        return take(.view)
+    }
+
+    private mutating func copy(_ items: [Archived], isLast: Bool) {
+        guard let transcript = state.transcript, var lowest = transcript.resealing?.progress.lowest else { return }
+        for item in items {
+            guard let message = transcript.original(in: item.content, by: context.sealer), message.number < lowest,
+                let copy = transcript.resealed(message, by: context.sealer)
+            else { continue }
+            archived.append(copy)
+            lowest = message.number
+            if transcript.isRedacted(message.number) { removeQuotations(of: message) }
+        }
+        if isLast {
+            log(.redacted(.finished))
+        } else if !archived.isEmpty {
+            log(.redacted(.copied(from: lowest)))
+        }
+    }
+
+    /// Wrap-up notes often begin as a summary that quotes the messages. A mail's subject is part of its first message.
+    private mutating func removeQuotations(of message: PostedMessage) {
+        guard message.content.text != Redaction.placeholder, let work = state.work else { return }
+        let sentences = Self.sentences(of: message.content.text)
+        func without(_ text: String) -> String {
+            sentences.reduce(text) { $0.replacing($1, with: Redaction.placeholder) }
+        }
+        for segment in state.segments {
+            guard let notes = segment.notes, without(notes) != notes else { continue }
+            log(.wrapUpSet(segment.id, code: segment.code, notes: without(notes), byDefault: segment.codeByDefault))
+        }
+        let attributes = work.attributes.map { attribute in
+            let isSubject = attribute.name == "subject" && work.media == .email && message.number == 1
+            // A flow can have stored the whole message as an answer.
+            let isAnswer = attribute.value == message.content.text && attribute.value.contains(where: \.isNumber)
+            return Attribute(attribute.name, isSubject || isAnswer ? Redaction.placeholder : without(attribute.value))
+        }
+        if attributes != work.attributes { log(.attributesSet(attributes)) }
+    }
+
+    private static func sentences(of text: String) -> [Substring] {
+        var sentences: [Substring] = []
+        for line in text.split(whereSeparator: \.isNewline) {
+            var start = line.startIndex
+            for word in line.split(separator: " ") {
+                guard word.endIndex == line.endIndex || word.last.map(".!?".contains) == true else { continue }
+                let sentence = line[start..<word.endIndex].drop(while: \.isWhitespace)
+                sentences.append(sentence.last.map(".!?".contains) == true ? sentence.dropLast() : sentence)
+                start = word.endIndex
+            }
+            sentences.append(line[start...].split(separator: " ").joined(separator: " ")[...])
+        }
+        return sentences.filter { $0.count >= shortestQuotation }
+    }
+
+    private mutating func report(_ command: ErasureCommand) {
+        outgoing.append(.logged(command, to: ErasureState.id.key))
+    }
+}
