@@ -8,6 +8,7 @@ from pathlib import Path
 
 from support.api import Api
 from support.centre import Centre, Chat
+from support.conversation_search import change_labels, found, label
 from support.crm import Crm
 from support.engagement import Engagement, view
 from support.exports import download, start
@@ -32,7 +33,7 @@ STORED = sorted(
     + ["evaluations", "quality_interactions", "quality_transcripts", "surveys"]
     + ["file content"] * 4
     + ["files", "inbound_messages", "journey_events", "knowledge_queries", "notes", "script_states", "web_sessions"]
-    + ["team_files", "team_messages"]
+    + ["search_conversations", "team_files", "team_messages"]
     + ["web_events", "web_leads", "web_visitors", "web_visits"]
 )
 
@@ -76,6 +77,7 @@ def marked_chat(centre: Centre, name: str) -> tuple[Chat, str, str]:
     visitor.store(f"unsent-{marker}.txt", marker.encode())
     assert agent.api.upload(f"{chat.path}/files", f"agent-{marker}.txt", marker.encode()).is_success
     chat.add_note(marker)
+    change_labels(agent.api, chat.id, add=[label(centre, "Marked")])
     team = TeamChat(agent, *colleagues(centre, f"Expert of {name}"))
     team.send(agent, marker, conversation=chat.id, files=[team.upload(agent, f"{marker}.txt", marker.encode())])
     coaching = {"title": "Openings", "agent": agent.id, "date": str(today()), "conversations": [chat.id]}
@@ -103,6 +105,7 @@ def marked_chat(centre: Centre, name: str) -> tuple[Chat, str, str]:
     learned = f"SELECT code FROM assist_examples WHERE conversation = '{chat.id}'"
     until(lambda: code in postgres_client(centre.stack, "psql", "-c", learned), "the code to be learned")
     until(lambda: centre.admin.get("/customer-search", q=marker)["items"], "the customer to be indexed")
+    until(lambda: chat.id in found(agent.api, marker, state="ended"), "the chat to be indexed")
     until(lambda: agent.api.request("GET", f"/reports/interactions/{chat.id}").is_success, "the chat to be reported")
     assert chat.id.encode() in download(agent.api, start(agent.api, columns=["conversation"]))
     return chat, marker, f"/customers/{customer}"
@@ -151,23 +154,25 @@ def stored_files(stack: Stack, id: str = "") -> list[Path]:
 
 def traces(stack: Stack, marker: str) -> list[str]:
     """Returns the tables, stored files and logs that contain the marker."""
-    found = [part.split()[0] for part in postgres_client(stack, "pg_dump").split("COPY public.") if marker in part]
+    places = [part.split()[0] for part in postgres_client(stack, "pg_dump").split("COPY public.") if marker in part]
+    # A late event can queue an erased conversation's id for a moment.
+    places = [place for place in places if place != "search_queue"]
     files = [*stored_files(stack), *stack.directory.glob("*.log")]
     files.append(stack.directory / "apps/postgres/postgres.log")
     for file in files:
         # An erasure or a health check can delete a listed file.
         with contextlib.suppress(FileNotFoundError):
             if marker.encode() in file.read_bytes():
-                found.append(file.suffix or "file content")
-    return sorted(found)
+                places.append(file.suffix or "file content")
+    return sorted(places)
 
 
 def matches_anywhere(stack: Stack, pattern: str) -> list[str]:
     """Searches a dump of the database and every file of the stack, also those of nodes, PostgreSQL and Asterisk."""
     search = re.compile(pattern.encode()).search
-    found = ["the dump"] if search(postgres_client(stack, "pg_dump").encode()) else []
+    places = ["the dump"] if search(postgres_client(stack, "pg_dump").encode()) else []
     for file in stack.directory.rglob("*"):
         with contextlib.suppress(FileNotFoundError):
             if file.is_file() and search(file.read_bytes()):
-                found.append(str(file.relative_to(stack.directory)))
-    return found
+                places.append(str(file.relative_to(stack.directory)))
+    return places

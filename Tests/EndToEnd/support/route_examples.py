@@ -109,6 +109,7 @@ class Examples:
             "integrations": integration,
             "journeys": {"name": "Example", "division": division, "nodes": [{"id": "a", "eventType": "acdStartEvent"}]},
             "knowledge-bases": named,
+            "labels": named,
             "matrix-accounts": messenger
             | {"homeserverUrl": centre.url, "userId": "@a:example.test", "accessToken": "a"},
             "model-providers": named | {"url": receiver.url, "chatModel": "chat"},
@@ -314,6 +315,7 @@ class Examples:
             "/capture-points/{id}/test": {"task": {"name": "Example"}},
             "/channels/{kind}/{id}/conversations": self.start,
             "/consents": self.consent,
+            "/conversations/{id}/labels": {"remove": ["example"]},
             "/conversations/{id}/mail-draft": {},
             "/conversations/{id}/replies": {"text": "Hello", "clientId": uuid.uuid4().hex},
             "/doubtful-erasures/settle": {"conversations": ["missing"], "action": "keep"},

@@ -40,7 +40,7 @@ MANY_NOTES = """
 def contents(stack):
     """Returns the schema and the rows, without the rows that change by themselves or stay out of backups."""
     changing = "sessions|agent_status_times|jobs|feed_positions|erased_conversations|erasure_digests|restores"
-    changing += "|report_(statuses|gaps|*_quarters)|customer_index*|flow_run_inputs"
+    changing += "|report_(statuses|gaps|*_quarters)|customer_index*|flow_run_inputs|search_(conversations|queue|scan)"
     changing += "|journey_(events|conversations|customers|feed_starts)"
     changing += "|alerts|backup_runs|database_(heartbeats|rollbacks)|rollback_findings|replaced_files"
     changing += "|health_instances|contact_batches|routed_inputs|web_erased_visitors"
@@ -85,7 +85,7 @@ def test_a_restore_brings_back_everything_except_what_was_erased_since(stack, lo
     assert "keys.secret differs" in restore(stack, lost.folder)
 
     until(lambda: stack.admin.get("/customer-search")["isIndexComplete"], "the search index to be rebuilt")
-    assert (traces(stack, lost.ann), traces(stack, lost.ben)) == ([], STORED)
+    until_equal(lambda: (traces(stack, lost.ann), traces(stack, lost.ben)), ([], STORED))
     # Quality looks again at conversations in which nothing was said, and then drops their rows.
     until_equal(lambda: contents(stack) ^ lost.rows, set())
     agent, path = lost.chat.agent.sign_in(stack.url), lost.chat.path

@@ -14,7 +14,7 @@ stack = own_stack()
 
 # Tables that may still name an erased conversation. They hold no name, address or text.
 TABLES_OF_IDS = ["erased_conversations", "recording_audit", "report_interactions", "report_legs", "report_messages"]
-TABLES_OF_IDS += ["webhook_deliveries"]
+TABLES_OF_IDS += ["search_audit", "webhook_deliveries"]
 
 
 def wait_for(centre, erasure, state, awaiting=None):
@@ -67,6 +67,7 @@ def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, re
         "files": 2,
         "inboundMessages": 2,
         "readMarks": 1,
+        "labels": 1,
         "notes": 1,
         "scripts": 1,
         "webSessions": 1,
@@ -88,6 +89,7 @@ def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, re
     assert [each["sheet"]["comment"] for each in lists.pop("evaluations")] == [marker]
     assert [each["answers"]["remarks"] for each in lists.pop("surveys")] == [marker]
     assert any(marker in each["text"] for each in lists.pop("searchIndex"))
+    assert marker in [passage["text"] for each in lists.pop("searchedTexts") for passage in each["passages"]]
     assert [[visit["step"] for visit in run["path"]] for run in lists.pop("flowRuns")] == [["pin", "bot", "agent"]]
     [bot], [summary] = lists.pop("botSessions"), lists.pop("summaries")
     assert bot["tasks"][0]["slots"] == {"note": marker} and marker in bot["summary"] and marker in summary["text"]
@@ -134,7 +136,8 @@ def test_an_erasure_waits_for_all_participants_and_survives_a_gap_in_the_feed(st
 
     erasure = centre.admin.delete(customer)
     wait_for(centre, erasure, "awaitingApplications", ["tandem-apps", "crm"])
-    assert traces(stack, marker) == STORED
+    # The search can learn of the erasure by reading the conversation.
+    assert {*traces(stack, marker), "search_conversations"} == set(STORED)
 
     # Another cluster's position gets 410, as an expired one does.
     set_positions(shared_stack.admin.get("/feed", after="now")["next"])

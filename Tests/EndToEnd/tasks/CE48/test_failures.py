@@ -120,7 +120,7 @@ def test_erasure_removes_requests_and_callbacks(stack, centre, cases):
     cases.act(marker, "cancel")
     cases.reported(marker, state="cancelled")
     customer = f"/customers/{centre.conversation(request['conversation'])['customerId']}"
-    assert traces(stack, marker) == ["case_callbacks", "case_requests"]
+    until_equal(lambda: traces(stack, marker), ["case_callbacks", "case_requests", "search_conversations"])
     assert "routingRequests" in centre.admin.request("GET", f"{customer}/export").text
 
     centre.admin.delete(customer)

@@ -55,7 +55,7 @@ def test_an_erasure_reaches_the_archive_the_exports_and_the_search_index(stack, 
     quality.program(provider=ivr.provider)
     interaction, recording = archived_call(ivr, quality, archive, export=True)
     words = [{"text": marker}]
-    until_equal(lambda: traces(stack, marker), [".json", "quality_transcripts"])
+    until_equal(lambda: traces(stack, marker), [".json", "quality_transcripts", "search_conversations"])
     until(lambda: ".wav" in [file.suffix for file in stored_files(stack, recording)], "the exported audio")
     assert quality.search(content=words) == [interaction["id"]]
 

@@ -56,6 +56,8 @@ groupMappings:
   - {id: coaches, name: Coaches, roles: [coach]}
 oauthClients:
   - {id: crm, name: CRM, roles: [integration]}
+labels:
+  - {id: refund, name: Refund, color: "#d9480f"}
 standardResponses:
   - {id: bye, name: Bye, text: "Thanks,\n  \"{{agent.name}}\"\n"}
 webDeployments:
