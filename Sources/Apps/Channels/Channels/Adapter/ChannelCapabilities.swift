@@ -51,6 +51,7 @@ package struct ContentLimits: APIModel {
         "textLength": FieldRule(note: "In Unicode code points."),
         "fileTypes": FieldRule(note: "Content types, or patterns such as image/* and */*."),
         "quickReplies": FieldRule(note: "More or longer ones are sent as a numbered list."),
+        "stickers": FieldRule(note: "Whether a WebP file of 512 × 512 pixels is sent as a sticker."),
     ]
 
     package let textLength: Int
@@ -60,10 +61,11 @@ package struct ContentLimits: APIModel {
     package let quickReplies: Int
     package let labelLength: Int
     package let cards: Bool
+    package let stickers: Bool
 
     package init(
         textLength: Int, fileTypes: [String] = [], fileBytes: Int = Attachments.sizeLimit, fileCount: Int = 10,
-        quickReplies: Int = 0, labelLength: Int = 80, cards: Bool = false
+        quickReplies: Int = 0, labelLength: Int = 80, cards: Bool = false, stickers: Bool = false
     ) {
         self.textLength = textLength
         self.fileTypes = fileTypes
@@ -71,6 +73,7 @@ package struct ContentLimits: APIModel {
         self.quickReplies = quickReplies
         self.labelLength = labelLength
         self.cards = cards
+        self.stickers = stickers
         self.fileCount = fileTypes.isEmpty ? 0 : fileCount
     }
 

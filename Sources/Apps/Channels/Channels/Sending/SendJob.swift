@@ -97,7 +97,9 @@ struct SendJob: ChannelJob {
         func token(_ payload: String) -> String { SelectedButton.token(of: payload, outgoing: outgoing) }
         // Files at outside addresses are sent as links.
         let links = posted.attachments.filter { Attachments.fileID(of: $0) == nil }.map(\.url)
-        func withLinks(_ text: String) -> String { ([text] + links).filter { !$0.isEmpty }.joined(separator: "\n") }
+        func withLinks(_ text: String) -> String {
+            ([ChatMarkup(for: context.account).rewrite(text)] + links).filter { !$0.isEmpty }.joined(separator: "\n")
+        }
         var draft = message
         draft.text = withLinks(posted.text)
         draft.agent = posted.agent

@@ -55,7 +55,9 @@ struct MatrixAPI: Sendable {
 
     /// Returns the event's id. The homeserver ignores a repetition of the transaction.
     func send(_ content: JSONValue, to room: String, transaction: String) async throws -> String? {
-        try await call("PUT", ["rooms", room, "send", "m.room.message", transaction], body: content)["event_id"]?.text
+        // A sticker is the only content without a message type.
+        let type = content["msgtype"] == nil ? "m.sticker" : "m.room.message"
+        return try await call("PUT", ["rooms", room, "send", type, transaction], body: content)["event_id"]?.text
     }
 
     /// Returns the file's `mxc` address.

@@ -50,7 +50,7 @@ struct MatrixAccount: ChannelAccount {
     var isPolled: Bool { true }
     /// Any text of this length fits an event's 65,536 bytes.
     var capabilities: ChannelCapabilities {
-        ChannelCapabilities(messages: ContentLimits(textLength: 10_000, fileTypes: ["*/*"]))
+        ChannelCapabilities(messages: ContentLimits(textLength: 10_000, fileTypes: ["*/*"], stickers: true))
     }
 
     func problems() -> [FieldProblem] {

@@ -30,6 +30,12 @@ struct MatrixReply: Sendable {
         let kind = ["image", "audio", "video"].first { file.contentType.hasPrefix("\($0)/") } ?? "file"
         let info: JSONValue = ["mimetype": .text(file.contentType), "size": .integer(Int64(file.size))]
         let url = try await api.upload(file)
+        if try await api.context.sticker(in: file) != nil {
+            // Clients show a sticker at the stated size.
+            let side = JSONValue.integer(Int64(Sticker.side / 2))
+            let shown = info.setting("w", to: side).setting("h", to: side)
+            return .fields(["body": .text(file.name), "url": url, "info": shown])
+        }
         return .fields(["msgtype": .text("m.\(kind)"), "body": .text(file.name), "url": url, "info": info])
     }
 

@@ -44,14 +44,23 @@ extension TelegramAPI {
     private func send(_ file: StoredFile, to chat: String) async throws -> String? {
         let content = try await context.content(of: file)
         let fields = ["chat_id": chat]
-        if ["image/jpeg", "image/png"].contains(file.contentType) {
+        if let (method, field) = Self.mediaRequest(for: file, content: content) {
             do {
-                return try await send("sendPhoto", .multipart(fields, file: file, as: "photo", content: content))
+                return try await send(method, .multipart(fields, file: file, as: field, content: content))
             } catch ChannelFailure.rejected {
-                // Photos have limits on their dimensions, which documents do not have.
+                // Media have limits on their dimensions and encoding, which documents do not have.
             }
         }
         return try await send("sendDocument", .multipart(fields, file: file, as: "document", content: content))
+    }
+
+    private static func mediaRequest(for file: StoredFile, content: [UInt8]) -> (method: String, field: String)? {
+        switch file.contentType {
+        case "image/jpeg", "image/png": ("sendPhoto", "photo")
+        case "video/mp4": ("sendVideo", "video")
+        case Sticker.contentType where Sticker(content) != nil: ("sendSticker", "sticker")
+        default: nil
+        }
     }
 
     private func send(_ method: String, _ body: ProviderBody) async throws -> String? {

@@ -40,7 +40,8 @@ struct TelegramBot: ChannelAccount {
     var capabilities: ChannelCapabilities {
         ChannelCapabilities(
             messages: ContentLimits(
-                textLength: 4 * TelegramAPI.textLimit, fileTypes: ["*/*"], quickReplies: 13, cards: true))
+                textLength: 4 * TelegramAPI.textLimit, fileTypes: ["*/*"], quickReplies: 13, cards: true,
+                stickers: true))
     }
 
     func problems() -> [FieldProblem] {

@@ -35,7 +35,8 @@ struct InstagramAccount: PageAccount {
     var dialect: PageDialect { .instagram }
     var capabilities: ChannelCapabilities {
         capabilities(
-            fileTypes: ["image/jpeg", "image/png", "application/pdf"], posts: ContentLimits(textLength: 2_200))
+            fileTypes: ["image/jpeg", "image/png", "application/pdf", "video/mp4", "video/quicktime", "video/webm"],
+            posts: ContentLimits(textLength: 2_200))
     }
 
     func problems() -> [FieldProblem] { problems(ofIDs: ["accountId": accountId]) }

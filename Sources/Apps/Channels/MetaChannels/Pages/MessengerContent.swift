@@ -10,7 +10,8 @@ package enum MessengerContent {
     private static let cardTextLength = 80
 
     static func file(at url: String, contentType: String) -> JSONValue {
-        attachment(contentType.hasPrefix("image/") ? "image" : "file", ["url": .text(url)])
+        let type = ["image", "video", "audio"].first { contentType.hasPrefix("\($0)/") }
+        return attachment(type ?? "file", ["url": .text(url)])
     }
 
     package static func messages(

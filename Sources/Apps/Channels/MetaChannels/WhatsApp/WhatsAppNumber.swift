@@ -5,7 +5,7 @@ import MessageStore
 import TandemSDK
 
 /// A business number on the WhatsApp Cloud API.
-struct WhatsAppNumber: GraphAccount {
+struct WhatsAppNumber: GraphAccount, FormattingAccount {
     static let channel = "whatsapp"
     static let info = KindInfo(
         channelPath: "whatsapp-numbers", title: "WhatsApp numbers", singular: "WhatsApp number",
@@ -24,7 +24,7 @@ struct WhatsAppNumber: GraphAccount {
     private static let office = "application/vnd.openxmlformats-officedocument"
     private static let fileTypes = [
         "image/jpeg", "image/png", "application/pdf", "text/plain", "\(office).wordprocessingml.document",
-        "\(office).spreadsheetml.sheet",
+        "\(office).spreadsheetml.sheet", "video/mp4", Sticker.contentType,
     ]
     private static let imageBytes = 5 << 20
     /// A business account has up to 6,000 templates.
@@ -46,11 +46,12 @@ struct WhatsAppNumber: GraphAccount {
 
     var objectID: String { phoneNumberId }
     var ownAddress: String { Self.normalized(number) ?? number }
+    var markup: ChatMarkup { .whatsApp }
     var keywords: ConsentKeywords? { consentKeywords }
     var capabilities: ChannelCapabilities {
         let limits = ContentLimits(
             textLength: WhatsAppContent.textLength, fileTypes: Self.fileTypes, quickReplies: WhatsAppContent.rowCount,
-            labelLength: WhatsAppContent.rowLength)
+            labelLength: WhatsAppContent.rowLength, stickers: true)
         return ChannelCapabilities(messages: limits, windowHours: 24, templates: true)
     }
 
@@ -93,6 +94,9 @@ struct WhatsAppNumber: GraphAccount {
         guard !message.files.contains(where: { $0.contentType.hasPrefix("image/") && $0.size > Self.imageBytes }) else {
             throw ChannelFailure.rejected("WhatsApp allows images of up to \(Self.imageBytes >> 20) MB.")
         }
+        for file in message.files where file.contentType == Sticker.contentType {
+            try await checkSticker(file, context)
+        }
         let files = message.files.map { file in part { try await upload(file, context) } }
         let texts = WhatsAppContent.messages(text: message.text, replies: message.quickReplies, listLabel: listLabel)
         return files + texts.map { content in part { content } }
@@ -116,12 +120,28 @@ struct WhatsAppNumber: GraphAccount {
         return templates.sorted { ($0.name, $0.language) < ($1.name, $1.language) }
     }
 
+    private func checkSticker(_ file: StoredFile, _ context: ChannelContext) async throws {
+        guard let sticker = try await context.sticker(in: file) else {
+            throw ChannelFailure.rejected(
+                "WhatsApp sends WebP only as a sticker of \(Sticker.side) × \(Sticker.side) pixels. "
+                    + "Send this picture as PNG or JPEG.")
+        }
+        let kilobytes = sticker.isAnimated ? 500 : 100
+        guard file.size <= kilobytes << 10 else {
+            throw ChannelFailure.rejected(
+                "WhatsApp allows \(sticker.isAnimated ? "animated" : "static") stickers of up to \(kilobytes) KB.")
+        }
+    }
+
     private func upload(_ file: StoredFile, _ context: ChannelContext) async throws -> WhatsAppContent {
         let form = ProviderBody.multipart(
             ["messaging_product": "whatsapp", "type": file.contentType], file: file, as: "file",
             content: try await context.content(of: file))
         let id = try await client(context).post("\(phoneNumberId)/media", form).at("id")
-        if file.contentType.hasPrefix("image/") { return WhatsAppContent(type: "image", value: ["id": id]) }
+        if file.contentType == Sticker.contentType { return WhatsAppContent(type: "sticker", value: ["id": id]) }
+        if let type = ["image", "video"].first(where: { file.contentType.hasPrefix("\($0)/") }) {
+            return WhatsAppContent(type: type, value: ["id": id])
+        }
         return WhatsAppContent(type: "document", value: ["id": id, "filename": .text(file.name)])
     }
 }

@@ -43,7 +43,7 @@ struct TwilioNumber: SMSAccount {
     var accountURL: String { "\(apiUrl)\(apiUrl.hasSuffix("/") ? "" : "/")2010-04-01/Accounts/\(accountSid)" }
 
     var capabilities: ChannelCapabilities {
-        let types = mms ? ["image/jpeg", "image/png", "image/gif"] : []
+        let types = mms ? ["image/jpeg", "image/png", "image/gif", "video/mp4"] : []
         return .init(messages: ContentLimits(textLength: Self.textLimit, fileTypes: types, fileBytes: 5_000_000))
     }
 
