@@ -21,6 +21,10 @@ struct SearchData: PersonalData {
         try await IndexStore(services, in: transaction).delete(conversations)
     }
 
+    func redact(_ redactions: [Redaction], of conversation: String, in transaction: Transaction) async throws {
+        try await ConversationSearch.didChangeText(of: conversation, isRemoved: true, services, in: transaction)
+    }
+
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {
         [
             "searchedTexts": """
