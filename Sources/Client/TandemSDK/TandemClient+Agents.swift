@@ -3,6 +3,7 @@ extension TandemClient {
         let presence: Presence
         let onQueue: Bool
         let reason: String?
+        let awayReason: String?
     }
 
     private struct WrapUp: Encodable {
@@ -18,9 +19,11 @@ extension TandemClient {
     }
 
     /// - Parameter reason: for the audit log, when the caller is not the agent.
-    public func setPresence(of agent: String, to presence: Presence, onQueue: Bool, reason: String? = nil) async throws
-    {
-        let change = PresenceChange(presence: presence, onQueue: onQueue, reason: reason)
+    /// - Parameter awayReason: the id of the reason why the agent is neither available nor offline.
+    public func setPresence(
+        of agent: String, to presence: Presence, onQueue: Bool, reason: String? = nil, awayReason: String? = nil
+    ) async throws {
+        let change = PresenceChange(presence: presence, onQueue: onQueue, reason: reason, awayReason: awayReason)
         try await put(["agents", agent, "presence"], change, as: Empty.self)
     }
 

@@ -3,7 +3,7 @@ public import Primitives
 /// An event in an agent's log. The state changes only by applying these.
 public enum AgentEvent: WireValue, Equatable {  // wire: since=23
     indirect case configured(AgentSettings)  // wire: tag=1
-    case presenceChanged(Presence, onQueue: Bool)  // wire: tag=2
+    case presenceChanged(Presence, onQueue: Bool, awayReason: String? = nil)  // wire: tag=2 awayReason.since=25
     /// `awarded(n, r)`.
     case awarded(Bid, reservation: UInt64)  // wire: tag=3
     /// The agent dropped an ungranted award.

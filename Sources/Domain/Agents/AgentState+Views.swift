@@ -4,6 +4,7 @@ extension AgentView {
             settings: state.settings, presence: state.presence, onQueue: state.onQueue,
             isInDirectCall: state.isInDirectCall, notResponding: state.notResponding, idleSince: state.idleSince,
             isThere: state.connectionState == .connected, slots: state.slots)
+        awayReason = state.awayReason
     }
 }
 

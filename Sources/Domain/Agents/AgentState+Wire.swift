@@ -2,11 +2,12 @@ public import Primitives
 
 extension AgentState {
     /// The newest version of the state's encoding.
-    static let stateVersion: UInt8 = 1
+    static let stateVersion: UInt8 = 2
 
     /// Version 1 holds everything except the timers, which follow from the slots.
+    /// Version 2 (format 25) ends with the reason for being away, and is used while there is one.
     public func encodeState(into writer: inout ByteWriter) {
-        writer.write(Self.stateVersion)
+        writer.write(awayReason == nil ? 1 : Self.stateVersion)
         writer.write(settings)
         writer.write(presence)
         writer.write(onQueue)
@@ -19,10 +20,14 @@ extension AgentState {
         writer.writeVariable(lastReservation)
         writer.write(slots)
         writer.write(figures)
+        if let awayReason {
+            writer.require(.v25)
+            writer.write(awayReason)
+        }
     }
 
     public init(key: String, decodingState reader: inout ByteReader) throws(WireError) {
-        try reader.readStateVersion(of: Self.kind, newest: Self.stateVersion)
+        let version = try reader.readStateVersion(of: Self.kind, newest: Self.stateVersion)
         self.init(key: key)
         apply(.configured(try reader.read()), at: .zero)
         presence = try reader.read()
@@ -36,5 +41,6 @@ extension AgentState {
         lastReservation = try reader.readVariable()
         slots = try reader.readList(limit: ProtocolLimits.slots)
         figures = try reader.read()
+        if version >= 2 { awayReason = try reader.readString() }
     }
 }

@@ -34,6 +34,8 @@ public struct AgentState: Entity, Equatable {
     /// The utilization that results from the settings.
     public var utilization: Utilization { _read { yield sharedUtilization.value } }
     public internal(set) var presence = Presence.offline
+    /// The id of the reason that the agent gave with the presence. Routing ignores it.
+    public internal(set) var awayReason: String?
     public internal(set) var onQueue = false
     public internal(set) var notResponding = false
     /// Whether the agent is in a call that no queue routed.
@@ -110,7 +112,7 @@ public struct AgentState: Entity, Equatable {
         case .configured(let settings):
             sharedSettings = Shared(settings)
             followUtilization()
-        case .presenceChanged(let presence, let onQueue):
+        case .presenceChanged(let presence, let onQueue, let awayReason):
             if onQueue && (!self.onQueue || notResponding) {
                 idleSince = time
                 idleFromInbound = time
@@ -118,6 +120,7 @@ public struct AgentState: Entity, Equatable {
             // Before the first interaction, every idle clock starts when the agent first goes on queue.
             if onQueue && lastEnd == .zero { lastEnd = time }
             self.presence = presence
+            self.awayReason = awayReason
             self.onQueue = onQueue
             if onQueue { notResponding = false }
             // Going offline ends a direct call, even if its end was never reported.

@@ -12,6 +12,7 @@ struct AgentSummary {
     let keptFor: Ticket?
     let routingStatus: RoutingStatus
     let presence: Presence
+    let awayReason: String?
     let isOccupied: Bool
 
     /// Not inlined, because the caller would then keep a copy of the soft state throughout the decision.
@@ -27,6 +28,7 @@ struct AgentSummary {
         keptFor = soft.reservation.settled?.ticket
         routingStatus = state.routingStatus
         presence = state.presence
+        awayReason = state.awayReason
         isOccupied = state.isOccupied
     }
 }

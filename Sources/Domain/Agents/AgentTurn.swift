@@ -51,7 +51,7 @@ struct AgentTurn {
             announce(to: [queue])
         case .prospect(let queue, let prospect): soft.reservation.record(prospect, of: queue, in: context)
         case .statusAnswer(let ticket, let attempt, let status): answered(ticket, attempt, status)
-        case .setPresence(let presence, let onQueue): return setPresence(presence, onQueue)
+        case .setPresence(let presence, let onQueue, let reason): return setPresence(presence, onQueue, reason)
         case .directCall(let isActive):
             guard state.exists else { return .unknown }
             setDirectCall(isActive)
@@ -301,14 +301,14 @@ struct AgentTurn {
 
     // MARK: from the agent's desktop
 
-    private mutating func setPresence(_ presence: Presence, _ onQueue: Bool) -> AgentReply {
+    private mutating func setPresence(_ presence: Presence, _ onQueue: Bool, _ reason: String?) -> AgentReply {
         guard state.exists else { return .unknown }
         guard !onQueue || presence == .available else { return .presenceNotAvailable }
         if onQueue { here(AgentCommand.noSession) }
         let changes = presence != state.presence || onQueue != state.onQueue || (onQueue && state.notResponding)
-        guard changes else { return .done }
+        guard changes || reason != state.awayReason else { return .done }
         let leaves = state.onQueue && !onQueue
-        log(.presenceChanged(presence, onQueue: onQueue))
+        log(.presenceChanged(presence, onQueue: onQueue, awayReason: reason))
         if leaves { giveBackOffers(.offQueue) }
         publishPresence()
         return .done
@@ -328,7 +328,15 @@ struct AgentTurn {
         notices.append(
             Notice(
                 "agent.presence", of: state.id.entity, division: state.settings.division, at: context.now,
-                [.init("presence", .text(state.presence.description)), .init("onQueue", .flag(state.onQueue))]))
+                presenceFields))
+    }
+
+    var presenceFields: [Notice.Pair] {
+        var fields: [Notice.Pair] = [
+            .init("presence", .text(state.presence.description)), .init("onQueue", .flag(state.onQueue)),
+        ]
+        if let reason = state.awayReason { fields.append(.init("awayReason", .text(reason))) }
+        return fields
     }
 
     /// Declines the ringing offers and drops ungranted awards. Reserved slots stay until their queue sends `free`.

@@ -35,13 +35,11 @@ extension AgentTurn {
     mutating func publishStatus(changedFrom old: AgentSummary) {
         guard !events.isEmpty, context.publishesEvents, context.format >= .v24 else { return }
         let (status, isBusy) = (state.routingStatus, state.isOccupied)
-        guard status != old.routingStatus || state.presence != old.presence || isBusy != old.isOccupied else { return }
+        let hasNewPresence = state.presence != old.presence || state.awayReason != old.awayReason
+        guard status != old.routingStatus || hasNewPresence || isBusy != old.isOccupied else { return }
         notices.append(
             Notice(
                 "agent.status", of: state.id.entity, division: state.settings.division, at: context.now,
-                [
-                    .init("presence", .text(state.presence.description)), .init("onQueue", .flag(state.onQueue)),
-                    .init("routingStatus", .text(status.rawValue)), .init("busy", .flag(isBusy)),
-                ]))
+                presenceFields + [.init("routingStatus", .text(status.rawValue)), .init("busy", .flag(isBusy))]))
     }
 }

@@ -42,6 +42,7 @@ public struct WorkItemListing {
         terms += [.worktype(item.details.worktype), .status(status.name), .statusCategory(status.category)]
         if let workbin = item.progress.workbin { terms.append(.workbin(workbin)) }
         if let source = item.details.source { terms.append(.source(source)) }
+        if let origin = item.details.conversation { terms.append(.created(from: origin)) }
         if let claim = item.progress.claim { terms.append(.visible(to: claim.agent)) }
         return terms
     }
@@ -64,6 +65,7 @@ extension IndexTerm {
         IndexTerm("category", category.rawValue)
     }
     public static func source(_ id: String) -> IndexTerm { IndexTerm("source", id) }
+    public static func created(from id: ConversationID) -> IndexTerm { IndexTerm("created from", id.key) }
     public static func assignee(_ id: AgentID) -> IndexTerm { IndexTerm("assignee", id.key) }
     public static func routingState(_ name: String) -> IndexTerm { IndexTerm("routing state", name) }
     public static func slaRisk(_ risk: SLARisk) -> IndexTerm { IndexTerm("SLA risk", risk.rawValue) }

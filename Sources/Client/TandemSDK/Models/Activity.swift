@@ -15,6 +15,7 @@ public struct AgentActivity: Decodable, Sendable {
     public let division: String?
     public let queues: [String]
     public let presence: Presence
+    public let awayReason: String?
     public let routingStatus: RoutingStatus
     public let inHand: [Agent.Assignment]
     /// The media for which the agent has capacity.

@@ -21,6 +21,7 @@ public struct Agent: Decodable, Sendable {
     public let groups: [String]?
     public let queues: [String]
     public let presence: String
+    public let awayReason: String?
     public let onQueue: Bool
     /// `offQueue`, `idle`, `interacting`, `communicating` or `notResponding`.
     public let routingStatus: String

@@ -46,6 +46,8 @@ public struct WorkItem: Decodable, Sendable {
     public let category: String?
     public let segment: String?
     public let source: String?
+    /// The conversation from which it was created.
+    public let conversation: String?
 
     public var routingStateValue: WorkItemState { WorkItemState(rawValue: routingState) }
 }
@@ -71,6 +73,8 @@ public struct NewWorkItem: Encodable, Sendable {
     public var slaSeconds: Int?
     public var links: [WorkItem.Link]?
     public var customer: NewConversation.Contact?
+    /// The conversation that it comes from, whose customer it gets. Needs a worktype and version floor 3.
+    public var conversation: String?
     public var businessValue: Double?
     public var category: String?
     public var segment: String?

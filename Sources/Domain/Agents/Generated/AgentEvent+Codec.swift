@@ -9,10 +9,17 @@ extension AgentEvent {
         case .configured(let value0):
             writer.write(1 as UInt8)
             value0.encode(into: &writer)
-        case .presenceChanged(let value0, let value1):
+        case .presenceChanged(let value0, let value1, let value2):
+            var added = AddedFields()
+            if value2 != nil { added.insert(0) }
+            added.write(.beforeTag, into: &writer)
             writer.write(2 as UInt8)
             value0.encode(into: &writer)
             writer.write(value1)
+            if added.contains(0) {
+                writer.require(.v25)
+                writer.write(value2)
+            }
         case .awarded(let value0, let value1):
             writer.write(3 as UInt8)
             value0.encode(into: &writer)
@@ -67,9 +74,14 @@ extension AgentEvent {
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
+        var added = try AddedFields(.beforeTag, from: &reader)
         switch try reader.read(UInt8.self) {
         case 1: self = .configured(try reader.read())
-        case 2: self = .presenceChanged(try reader.read(), onQueue: try reader.readFlag())
+        case 2:
+            self = .presenceChanged(
+                try reader.read(),
+                onQueue: try reader.readFlag(),
+                awayReason: added.take(0) ? try reader.readOptional() : nil)
         case 3: self = .awarded(try reader.read(), reservation: try reader.read(UInt64.self))
         case 4: self = .awardDropped(reservation: try reader.read(UInt64.self))
         case 5:
@@ -92,6 +104,7 @@ extension AgentEvent {
         case 14: self = .counted(try reader.read(), try reader.read(), try reader.read())
         case let tag: throw .unknownTag("agent event", Int(tag))
         }
+        try added.finish("added field of agent event")
     }
 }
 

@@ -20,6 +20,11 @@ public distributed actor Agent: EntityActor {
         try await send(.setPresence(presence, onQueue: onQueue))
     }
 
+    /// Takes the agent off queue, with the id of a reason. The next change of presence clears the reason.
+    public distributed func setAway(_ presence: Presence, reason: String) async throws -> AgentReply {
+        try await send(.setPresence(presence, onQueue: false, awayReason: reason))
+    }
+
     /// Records the start or the end of a call that no queue routed.
     public distributed func setDirectCall(_ isActive: Bool) async throws -> AgentReply {
         try await send(.directCall(isActive))

@@ -32,7 +32,7 @@ public enum AgentCommand: EntityCommand, Equatable {  // wire: since=23
     case prospect(QueueID, Prospect?)  // wire: tag=21
     case statusAnswer(Ticket, attempt: UInt32, TicketStatus)  // wire: tag=10
     // Requests.
-    case setPresence(Presence, onQueue: Bool)  // wire: tag=11
+    case setPresence(Presence, onQueue: Bool, awayReason: String? = nil)  // wire: tag=11 awayReason.since=25
     /// The agent began or ended a call that no queue routed.
     case directCall(Bool)  // wire: tag=23
     /// This session of the agent is open. Sent periodically.
@@ -123,6 +123,7 @@ public struct AgentView: Sendable, Equatable, WireValue {  // wire: since=23
     /// Whether the agent's desktop is connected.
     public var isThere: Bool
     public var slots: [AgentSlot]  // wire: limit=ProtocolLimits.slots
+    public var awayReason: String?  // wire: since=25
 
     /// Returns whether one more interaction with this medium and label could be offered.
     public func hasRoom(for media: MediaType, _ label: String?) -> Bool {

@@ -77,10 +77,17 @@ extension AgentCommand {
             value0.encode(into: &writer)
             writer.write(value1)
             value2.encode(into: &writer)
-        case .setPresence(let value0, let value1):
+        case .setPresence(let value0, let value1, let value2):
+            var added = AddedFields()
+            if value2 != nil { added.insert(0) }
+            added.write(.beforeTag, into: &writer)
             writer.write(11 as UInt8)
             value0.encode(into: &writer)
             writer.write(value1)
+            if added.contains(0) {
+                writer.require(.v25)
+                writer.write(value2)
+            }
         case .directCall(let value0):
             writer.write(23 as UInt8)
             writer.write(value0)
@@ -109,6 +116,7 @@ extension AgentCommand {
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
+        var added = try AddedFields(.beforeTag, from: &reader)
         switch try reader.read(UInt8.self) {
         case 1: self = .reserve(try reader.read())
         case 2: self = .granted(try reader.read(), reservation: try reader.read(UInt64.self))
@@ -141,7 +149,11 @@ extension AgentCommand {
         case 21: self = .prospect(try reader.read(), try reader.readOptional())
         case 10:
             self = .statusAnswer(try reader.read(), attempt: try reader.read(UInt32.self), try reader.read())
-        case 11: self = .setPresence(try reader.read(), onQueue: try reader.readFlag())
+        case 11:
+            self = .setPresence(
+                try reader.read(),
+                onQueue: try reader.readFlag(),
+                awayReason: added.take(0) ? try reader.readOptional() : nil)
         case 23: self = .directCall(try reader.readFlag())
         case 17: self = .here(session: try reader.read(UInt64.self))
         case 18: self = .left(session: try reader.read(UInt64.self))
@@ -156,6 +168,7 @@ extension AgentCommand {
                 try reader.readElements(limit: ProtocolLimits.shards) { (reader) throws(WireError) in ShardID(try reader.read(UInt32.self)) })
         case let tag: throw .unknownTag("agent command", Int(tag))
         }
+        try added.finish("added field of agent command")
     }
 }
 
@@ -241,22 +254,32 @@ extension AgentView {
     public func encode(into writer: inout ByteWriter) {
         self.settings.encode(into: &writer)
         self.presence.encode(into: &writer)
+        var added = AddedFields()
+        if self.awayReason != nil { added.insert(0) }
+        added.write(.beforeField, into: &writer)
         writer.write(self.onQueue)
         writer.write(self.isInDirectCall)
         writer.write(self.notResponding)
         writer.write(self.idleSince)
         writer.write(self.isThere)
         writer.write(self.slots)
+        if added.contains(0) {
+            writer.require(.v25)
+            writer.write(self.awayReason)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
         self.settings = try reader.read()
         self.presence = try reader.read()
+        var added = try AddedFields(.beforeField, from: &reader)
         self.onQueue = try reader.readFlag()
         self.isInDirectCall = try reader.readFlag()
         self.notResponding = try reader.readFlag()
         self.idleSince = try reader.readInstant()
         self.isThere = try reader.readFlag()
         self.slots = try reader.readList(limit: ProtocolLimits.slots)
+        self.awayReason = added.take(0) ? try reader.readOptional() : nil
+        try added.finish("added field of agent view")
     }
 }

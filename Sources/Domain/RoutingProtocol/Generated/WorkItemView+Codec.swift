@@ -32,6 +32,9 @@ extension WorkItemRecord {
 extension WorkItemDetails {
     public func encode(into writer: inout ByteWriter) {
         writer.require(.v24)
+        var added = AddedFields()
+        if self.conversation != nil { added.insert(0) }
+        added.write(.beforeField, into: &writer)
         writer.write(self.worktype)
         writer.write(self.closedStatus)
         writer.write(self.description)
@@ -41,9 +44,14 @@ extension WorkItemDetails {
         writer.write(self.category)
         writer.write(self.segment)
         writer.write(self.source)
+        if added.contains(0) {
+            writer.require(.v25)
+            writer.write(self.conversation)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
+        var added = try AddedFields(.beforeField, from: &reader)
         self.worktype = try reader.readString()
         self.closedStatus = try reader.readString()
         self.description = try reader.readOptional()
@@ -52,6 +60,8 @@ extension WorkItemDetails {
         self.category = try reader.readOptional()
         self.segment = try reader.readOptional()
         self.source = try reader.readOptional()
+        self.conversation = added.take(0) ? try reader.readOptional() : nil
+        try added.finish("added field of work item details")
     }
 }
 

@@ -40,6 +40,8 @@ public struct WorkItemDetails: Sendable, Equatable, WireValue {  // wire: since=
     public var segment: String?
     /// The capture point or case system that created it.
     public var source: String?
+    /// The conversation from which it was created.
+    public var conversation: ConversationID?  // wire: since=25
 
     public init(worktype: String, closedStatus: String) {
         self.worktype = worktype

@@ -21,6 +21,7 @@ enum AgentBody {
             .init("routingStatus", .text(status(live))),
             .init("inHand", .list((live?.slots ?? []).compactMap(inHand))),
         ]
+        if let reason = live?.awayReason { members.append(.init("awayReason", .text(reason))) }
         if let live, live.onQueue { members.append(.init("idleSince", .time(live.idleSince))) }
         return .object(members)
     }

@@ -15,8 +15,11 @@ enum EventCatalogue {
         ("customer.merged", "primary", "The customer was merged into the primary customer."),
         ("customer.unmerged", "primary", "The customer was separated from the primary customer."),
         ("customer.erased", "", "The customer was erased."),
-        ("agent.status", "presence onQueue routingStatus busy", "The presence, the routing status or `busy` changed."),
-        ("agent.presence", "presence onQueue", "The agent changed presence, or went on or off queue."),
+        (
+            "agent.status", "presence onQueue awayReason? routingStatus busy",
+            "The presence, its reason, the routing status or `busy` changed."
+        ),
+        ("agent.presence", "presence onQueue awayReason?", "The agent changed presence, or went on or off queue."),
         (
             "offer.alerting",
             "offerId conversation queue mediaType alertUntil role? customer? agentMessage? degraded? subscribed? workItem?",

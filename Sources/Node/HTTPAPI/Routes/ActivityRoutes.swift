@@ -96,12 +96,12 @@ enum ActivityRoutes {
             let queues: [JSONValue] = centre.queues(of: id).filter(visible.contains).sorted().map { .text($0.key) }
             let agent = centre.agents[id]?.document
             let presence: Presence = view?.presence ?? .offline
-            return [
+            return .fields([
                 "id": .text(id.key), "name": .text(agent?.name ?? ""), "queues": .list(queues),
-                "division": .text(agent?.division ?? ""),
+                "division": .text(agent?.division ?? ""), "awayReason": view?.awayReason.map { .text($0) },
                 "presence": .text(presence.description), "routingStatus": .text(AgentBody.status(view)),
                 "inHand": .list(work), "freeFor": .list((view?.freeMedia ?? []).map { .text($0.description) }),
-            ]
+            ])
         }
         return list(items, total: agents.count, next: page.nextCursor, services)
     }

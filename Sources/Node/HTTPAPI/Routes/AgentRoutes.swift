@@ -1,6 +1,7 @@
 import Cluster
 import ContactCentre
 internal import JSONDocuments
+import Primitives
 import Routing
 
 /// An agent's presence and offers.
@@ -55,7 +56,14 @@ enum AgentRoutes {
         let settings = try await services.agent(id.key, for: request.principal)
         let presence = request.body["presence"]?.text.flatMap { Presence(name: $0) } ?? .offline
         let onQueue = request.body["onQueue"]?.flag ?? false
-        return try await change(id, settings, services) { try await $0.setPresence(presence, onQueue: onQueue) }
+        guard let reason = request.body["awayReason"]?.text else {
+            return try await change(id, settings, services) { try await $0.setPresence(presence, onQueue: onQueue) }
+        }
+        try services.require(.v25, for: "reasons for being away")
+        guard presence != .available, presence != .offline, !onQueue else {
+            throw Problem.invalid("/awayReason", "needs onQueue false, and a presence other than available or offline")
+        }
+        return try await change(id, settings, services) { try await $0.setAway(presence, reason: reason) }
     }
 
     private static func setDirectCall(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {

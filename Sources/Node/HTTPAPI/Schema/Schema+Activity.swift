@@ -20,6 +20,7 @@ extension Schema {
             .required("id", .identifier), .required("name", anyText), .required("queues", .list(anyText)),
             .optional("division", anyText, "Empty if the agent has none."),
             .required("presence", anyText), .required("routingStatus", routingStatus),
+            .optional("awayReason", anyText),
             .required("inHand", .list(inHand)),
             .required("freeFor", .list(anyText), "The media of which the utilization rules allow one more offer now."),
         ])

@@ -8,6 +8,9 @@ extension Schema {
         [
             .required("presence", .choice(Presence.allCases.map(\.description))),
             .required("onQueue", .flag, "True only with presence available."),
+            .optional(
+                "awayReason", .identifier,
+                "Why the agent is neither available nor offline. It lasts until the next change of presence."),
         ])
 
     static let contact = Schema.object(

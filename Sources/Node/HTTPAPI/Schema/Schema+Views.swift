@@ -50,7 +50,7 @@ extension Schema {
     package static let liveAgentView = adding(
         [
             .required("presence", anyText), .required("onQueue", .flag), .optional("idleSince", .time),
-            .required("routingStatus", routingStatus),
+            .required("routingStatus", routingStatus), .optional("awayReason", anyText),
             .required("inHand", .list(inHand)),
         ], to: agentView, as: "Agent")
 

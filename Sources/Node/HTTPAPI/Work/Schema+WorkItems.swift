@@ -35,6 +35,7 @@ extension Schema {
         typedFields + [
             .optional("worktype", .identifier), .optional("customer", contact), .optional("paused", .flag),
             .optional("source", .identifier, "The capture point or system that it came from."),
+            .optional("conversation", .identifier, "The conversation that it comes from. The item gets its customer."),
             .optional("queue", .identifier, "Default: the worktype's."),
             .optional("priority", priority, "Default: the worktype's, or 0."),
             .optional("attributes", caseData, "With the types that the worktype declares; otherwise text."),
@@ -81,6 +82,7 @@ extension Schema {
             .optional("slaRisk", .choice(SLARisk.allCases.map(\.rawValue))),
             .optional("escalations", count, "The number that have fired."), .optional("paused", .flag),
             .optional("links", workItemLinks), .optional("customer", contact),
+            .optional("conversation", anyText, "The conversation from which it was created."),
         ]
         fields += offeredFields + optional(.time, "endedAt", "expirationDate", "breachedAt", "expiredAt")
         fields += optional(anyText, "endReason", "assigneeName", "queueName", "description", "customerId")

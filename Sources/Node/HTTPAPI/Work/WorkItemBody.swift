@@ -106,6 +106,7 @@ struct WorkItemBody {
         fields.add("customer", work.customer.isEmpty ? nil : ConversationBody.object(work.customer))
         fields.add("businessValue", details.businessValue.map(JSONValue.number))
         fields.add(["category": details.category, "segment": details.segment, "source": details.source])
+        fields.add(["conversation": details.conversation?.key])
         guard isOpen, item.view.owner == nil, !item.view.isShelved else { return }
         fields.add(["reservedFor": (progress.claim?.agent ?? work.routing.targets.direct)?.key])
     }

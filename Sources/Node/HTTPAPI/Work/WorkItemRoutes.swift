@@ -14,7 +14,8 @@ enum WorkItemRoutes {
     /// The fields of a new item that agents cannot set.
     private static let supervisorFields = ["source", "priority", "slaSeconds"]
 
-    static let routes: [Route] = [creation, reading, history, batch, bulk] + WorkItemAction.allCases.map(\.route)
+    static let routes: [Route] =
+        [creation, reading, history, batch, bulk, ConversationTasksRoute.route] + WorkItemAction.allCases.map(\.route)
 
     private static let creation = Route(
         method: "POST", template: path, summary: "Create a work item; supervisors and agents must name a worktype",
@@ -63,12 +64,17 @@ enum WorkItemRoutes {
         creation.externalID = request.body["externalTag"]?.text
         creation.medium = .workitem
         creation.seesDivision = principal.sees
+        let source = try await ConversationTasksRoute.source(of: request, services)
+        creation.customer = source?.work.identification.customer
         func build(_ centre: CentreState) throws -> NewWorkItem {
             guard let type = centre.worktypes[worktype]?.document, principal.sees(division: type.division) else {
                 throw Problem.invalid("/worktype", "there is no worktype \"\(worktype)\"")
             }
             var input = WorkItemInput(request.body, of: type, by: principal, centre, services)
-            return try input.newItem()
+            var item = try input.newItem()
+            item.details.conversation = source?.id
+            if source?.work.isUnverified == true { item.work.markUnverified(at: services.node.format) }
+            return item
         }
         let creator = WorkItemCreator(services.useCases, worktype: worktype, creation)
         let (view, isNew) =
