@@ -240,7 +240,7 @@ let package = Package(
         feature(
             "Insights", "ReportExports",
             ["Alerts", "CPDFCanvas", "Cryptography", "CXlsxWriter", "Reporting", "TextFiles", hummingbird]),
-        feature("Insights", "Supervision", ["Alerts"]),
+        feature("Insights", "Supervision", ["Alerts", "Reporting"]),
         feature("Insights", "WhatIf", ["Reporting", "Primitives", nioPosix]),
         library(
             "Apps/Automation", "FlowEngine",
@@ -259,6 +259,8 @@ let package = Package(
         feature("Desktop", "Desktop", ["Alerts", "MessageStore"]),
         feature("Desktop", "CustomerNotes", ["Desktop"]),
         feature("Desktop", "Labels", ["Desktop", "Reporting"]),
+        feature("Desktop", "Macros", ["Desktop"]),
+        feature("Desktop", "BulkActions", ["Labels"]),
         feature("Desktop", "ConversationSearch", ["Labels", "TermSearch"]),
         feature("Desktop", "AgentScripts", ["DataActions", "Desktop", "Expressions"]),
         feature("Desktop", "Assist", ["AgentScripts", "Bots"]),
@@ -296,7 +298,7 @@ let package = Package(
             "Apps/Assembly", "AllFeatures",
             [
                 "Assist", "Colleagues", "CustomerSearch", "Dashboards", "ExternalRouting", "JourneyAnalysis",
-                "ConversationSearch", "CustomerNotes", "Recovery", "Retention",
+                "ConversationSearch", "BulkActions", "Macros", "CustomerNotes", "Recovery", "Retention",
                 "MetaChannels", "Quality", "ReportExports", "SocialNetworks", "Supervision", "CoBrowse", "Engagement",
                 "Dialer", "Coaching", "TeamChat", "WorkCapture", "WorkTriggers", "CustomerImport", "SystemHealth",
             ]),

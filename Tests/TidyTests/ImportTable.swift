@@ -144,6 +144,8 @@ enum ImportTable {
         "Desktop": Row(9, feature + " Alerts MessageStore"),
         "TermSearch": Row(5, "Database TextAnalysis"),
         "Labels": Row(10, feature + " Desktop MessageStore Reporting"),
+        "Macros": Row(10, feature + " Desktop"),
+        "BulkActions": Row(11, feature + " Labels"),
         "ConversationSearch": Row(11, feature + " Labels MessageStore Reporting TermSearch TextAnalysis"),
         "AgentScripts": Row(10, feature + " DataActions Desktop Expressions"),
         "WorkCapture": Row(
@@ -160,7 +162,7 @@ enum ImportTable {
         "Engagement": Row(
             14, feature + " Alerts Cryptography DataActions Desktop FlowRuns NIOPosix Reporting TextAnalysis WebChat"),
         "ExternalRouting": Row(10, feature + " Alerts PhoneNumbers Webhooks"),
-        "Supervision": Row(9, feature + " Alerts"),
+        "Supervision": Row(9, feature + " Alerts Reporting"),
         "Recovery": Row(9, feature + " Alerts"),
         "Webhooks": Row(9, feature + " Alerts Cryptography"),
         "SystemHealth": Row(10, feature + " Alerts CCurl Cryptography Logging MailFormat Primitives Webhooks"),
@@ -233,7 +235,7 @@ enum ImportTable {
                 + "FlowRuns Flows Imports JourneyAnalysis Knowledge LanguageModels Mail MessageCampaigns MessageStore "
                 + "Messengers MetaChannels Payments PhoneSetup PhoneSystems Quality Recordings Recovery ReportExports "
                 + "Reporting SMS Social SocialNetworks Supervision TeamChat WebChat Webhooks WhatIf WorkCapture "
-                + "Workforce WorkTriggers ConversationSearch CustomerImport CustomerNotes Labels Retention"
+                + "BulkActions Macros Workforce WorkTriggers ConversationSearch CustomerImport CustomerNotes Labels Retention"
         ),
         "tandem-apps": Row(
             19,

@@ -4,6 +4,7 @@ import Alerts
 import AppCore
 import Assist
 import Bots
+import BulkActions
 import Calls
 import Campaigns
 import Channels
@@ -27,6 +28,7 @@ import JourneyAnalysis
 import Knowledge
 import Labels
 import LanguageModels
+import Macros
 import Mail
 import MessageCampaigns
 import MessageStore
@@ -69,6 +71,6 @@ package enum AllFeatures {
         MetaChannels.self, PhoneSetup.self, Recordings.self, Calls.self, MessageCampaigns.self, Campaigns.self,
         Quality.self, Workforce.self, Coaching.self, CoBrowse.self, Engagement.self, PhoneSystems.self,
         Colleagues.self, TeamChat.self, Imports.self, CustomerImport.self, CustomerNotes.self,
-        Labels.self, ConversationSearch.self,
+        Labels.self, ConversationSearch.self, Macros.self, BulkActions.self,
     ]
 }

@@ -41,6 +41,7 @@ struct FlowReview: Sendable {
             switch field.name {
             case "answer" where type == "ask": ["amount", "time", "dateTime"].contains(field.value.text ?? "")
             case "language" where type == "ask" || type == "menu" || type == "survey": true
+            case "type": type == "createTask"
             case "speech", "ambiguousText", "verified": true
             default: variables.contains { field.value.encodedText.contains($0) }
             }

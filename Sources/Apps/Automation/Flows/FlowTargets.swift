@@ -49,7 +49,7 @@ struct FlowTargets {
                 targets[reference] = try await knowledgeBase(reference.id, from: program.flow.division)
             case .paymentApplications:
                 targets[reference] = try await review.services.division(ofDocument: reference.name).map(FlowTarget.init)
-            case .queues, .skills, .serviceLines, .workbins:
+            case .queues, .skills, .serviceLines, .workbins, .worktypes:
                 guard let document = try await document(reference) else { continue }
                 var target = FlowTarget(division: document["division"]?.text)
                 if reference.kind == .serviceLines { target.outputs = FlowLookups.hoursFields.map { .init($0) } }

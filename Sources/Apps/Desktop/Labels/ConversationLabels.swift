@@ -50,9 +50,13 @@ package struct ConversationLabels: Sendable {
     }
 
     /// Applies all of the change or nothing, and returns the resulting labels. The caller checks the user's access.
+    /// - Parameter audit: receives those labels inside the change's transaction.
     /// - Throws: a 422 ``Problem`` for a label that the conversation cannot have, and a 409 one beyond the limit.
     @discardableResult
-    package func change(_ change: LabelChange, on conversation: Conversation) async throws -> [ConversationLabel] {
+    package func change(
+        _ change: LabelChange, on conversation: Conversation,
+        audit: @Sendable ([ConversationLabel], Transaction) async throws -> Void = { _, _ in }
+    ) async throws -> [ConversationLabel] {
         let id = conversation.id
         let labels = try await services.database.transaction { transaction in
             // This also makes the changes of one conversation take turns.
@@ -70,6 +74,7 @@ package struct ConversationLabels: Sendable {
                 throw Problem.conflict("A conversation can have at most \(Self.limit) labels. Remove one first.")
             }
             try await services.didChangeText(of: id, in: transaction)
+            try await audit(labels, transaction)
             return labels
         }
         services.hub.publish(ConversationSignal.labels.on(id))

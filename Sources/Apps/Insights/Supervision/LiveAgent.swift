@@ -19,6 +19,7 @@ struct LiveAgent: APIModel {
     let name: String
     let queues: [String]
     let presence: String
+    let awayReason: String?
     let routingStatus: String
     let inHand: [LiveWork]
     let statusSince: Date?
@@ -29,7 +30,8 @@ extension LiveAgent {
     init(_ agent: AgentActivity, since: Date?, visibleQueues: Set<String>) {
         self.init(
             id: agent.id, name: agent.name, queues: agent.queues.filter(visibleQueues.contains),
-            presence: agent.presence.rawValue, routingStatus: agent.routingStatus.rawValue,
+            presence: agent.presence.rawValue, awayReason: agent.awayReason,
+            routingStatus: agent.routingStatus.rawValue,
             inHand: agent.inHand.filter { visibleQueues.contains($0.queue) }.map {
                 LiveWork(conversation: $0.conversation, mediaType: $0.mediaType, state: $0.state)
             }, statusSince: since)

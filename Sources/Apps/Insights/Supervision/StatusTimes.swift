@@ -8,6 +8,7 @@ struct StatusTimes: FeedConsumer {
     private struct Change: Decodable {
         let presence: String
         let routingStatus: String
+        let awayReason: String?
     }
 
     let name = "supervision"
@@ -19,7 +20,15 @@ struct StatusTimes: FeedConsumer {
         guard !agents.isEmpty else { return [:] }
         let times = try await read(agents.map(\.id), in: database)
         // The feed can lag behind the cluster, and the start of an earlier status would be wrong.
-        return agents.reduce(into: [:]) { if times[$1.id]?.status == $1.status { $0[$1.id] = times[$1.id]?.since } }
+        return agents.reduce(into: [:]) { starts, agent in
+            guard let time = times[agent.id], time.status == key(agent.status, agent.awayReason) else { return }
+            starts[agent.id] = time.since
+        }
+    }
+
+    /// Another reason for the same presence is another status.
+    private static func key(_ status: String, _ awayReason: String?) -> String {
+        awayReason.map { "\(status)/\($0)" } ?? status
     }
 
     private static func read(
@@ -44,7 +53,8 @@ struct StatusTimes: FeedConsumer {
         for (agent, events) in changes {
             for event in events {
                 let change = try event.data(as: Change.self)
-                let status = AgentActivity.status(presence: change.presence, routingStatus: change.routingStatus)
+                let base = AgentActivity.status(presence: change.presence, routingStatus: change.routingStatus)
+                let status = Self.key(base, change.awayReason)
                 if times[agent]?.status != status { times[agent] = (status, event.time) }
             }
         }

@@ -1,11 +1,12 @@
 import AppCore
 
-/// The wallboard, queue thresholds, alerts about work items, and the time that agents have been in their status.
+/// The wallboard, queue thresholds, alerts about work items, away reasons, and agents' time in their status.
 package enum Supervision: Feature {
     package static let name = "supervision"
     package static let storedData: [DataKind] = [.configured("agent_status_times", "threshold_switches")]
     package static let permissions: [Permission] = [
-        .readLive, .manageThresholds, .receiveQueueAlerts, .receiveWorkAlerts,
+        .readLive, .manageThresholds, .receiveQueueAlerts, .receiveWorkAlerts, .readAwayReasons, .chooseAwayReasons,
+        .manageAwayReasons,
     ]
     package static let transientTables = ["agent_status_times"]
     package static let migrations = [
@@ -20,7 +21,10 @@ package enum Supervision: Feature {
     package static func install(in registry: inout Registry, _ services: Services) {
         let thresholds = ConfigurationStore<QueueThreshold>(services)
         let activity = CentreActivity(services)
+        let awayReasons = ConfigurationStore<AwayReason>(services)
         registry.add(thresholds)
+        registry.add(awayReasons)
+        registry.routes.append(AwayReason.route(awayReasons))
         registry.routes.append(Wallboard.route(thresholds, activity))
         registry.jobs.append(ThresholdJob(services: services, store: thresholds, activity: activity).kind)
         registry.feedConsumers.append(StatusTimes())
@@ -31,6 +35,11 @@ package enum Supervision: Feature {
 extension Permission {
     static let readLive = Permission("live.read", roles: [.admin, .supervisor, .reporting])
     static let manageThresholds = Permission("thresholds.manage", roles: [.admin, .supervisor])
+    static let readAwayReasons = Permission(
+        "awayReasons.read", roles: [.admin, .supervisor, .agent, .reporting], isEmbeddable: true)
+    static let chooseAwayReasons = Permission(
+        "awayReasons.choose", roles: [.admin, .supervisor, .agent], isEmbeddable: true)
+    static let manageAwayReasons = Permission("awayReasons.manage", roles: [.admin])
     static let receiveWorkAlerts = Permission("alerts.work", roles: [.admin, .supervisor])
     static let receiveQueueAlerts = Permission("alerts.queues", roles: [.admin, .supervisor])
 }

@@ -116,7 +116,7 @@ extension RunAttempt {
             } catch let error as TandemError where ![nil, 401, 429].contains(error.status) {
                 return .failure(error.description)
             }
-        case .identify, .callback, .transfer, .call: return .failure("This step needs a conversation.")
+        case .identify, .callback, .createTask, .transfer, .call: return .failure("This step needs a conversation.")
         }
     }
 }

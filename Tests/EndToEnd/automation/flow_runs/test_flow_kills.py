@@ -19,10 +19,11 @@ from support.knowledge import ANYTHING_ELSE, QUESTION, REFUND_ANSWER, REFUND_QUE
 from support.tripwire import Tripwire
 from support.visitor import message
 from support.waiting import until, until_equal
+from support.work import Work
 
 pytestmark = pytest.mark.moves_clock
 
-COMMANDS = r"^(POST|PUT) /api/v1/(conversations|callbacks|customers|service-lines|decision-tables)|^CRM"
+COMMANDS = r"^(POST|PUT) /api/v1/(conversations|callbacks|workitems|customers|service-lines|decision-tables)|^CRM"
 ANSWERS = {"Topic?": "Orders", "PIN?": "4711", "Rate us": "5", QUESTION: REFUND_QUESTION, ANYTHING_ELSE: "No"}
 TRANSCRIPT = ["Hi", "Welcome", "Topic?", "Orders", "PIN?", CONCEALED, "Rate us", "5"]
 TRANSCRIPT += [QUESTION, REFUND_QUESTION, REFUND_ANSWER, ANYTHING_ELSE, "No", "Orders for Ada, Gold"]
@@ -110,6 +111,7 @@ def every_step(centre, crm, queue):
         step("found", "branch", cases=[{"when": "crm.count != 1", "next": "wrong"}]),
         step("case", "dataAction", failure="book", **case),
         step("book", "callback", number=new_phone(), queue=queue, **failure),
+        step("task", "createTask", worktype=Work(centre).worktype(), name="Check {{topic}}", **failure),
         step("rating", "callFlow", flow=publish_flow(centre, *survey, name="Rating")),
         step("keep", "set", attributes={"crmId": "{{crm.id}}"}),
         step("route", "decisionTable", saveAs="route", **table, **failure),
@@ -125,7 +127,7 @@ def every_step(centre, crm, queue):
     # The flow runs on a chat. The tests of calls cover these steps, without a kill at each command.
     for_calls = {"authenticate", "payment", "voicemail", "forward", "optOut"}
     assert {each["type"] for each in steps + survey} == kinds - for_calls
-    path = [each["id"] for each in steps[:10] + survey + steps[10:-1]]
+    path = [each["id"] for each in steps[:11] + survey + steps[11:-1]]
     return publish_flow(centre, *steps), path
 
 
@@ -133,8 +135,8 @@ def every_step(centre, crm, queue):
     ("moment", "pattern", "kills"),
     [
         pytest.param("after", r"PIN\?|CRM POST", 2, id="in-a-message-and-an-unsafe-action"),
-        pytest.param("before", COMMANDS, 23, id="before-each-command"),
-        pytest.param("after", COMMANDS, 25, id="after-each-command"),
+        pytest.param("before", COMMANDS, 24, id="before-each-command"),
+        pytest.param("after", COMMANDS, 26, id="after-each-command"),
         pytest.param("waiting", "", 6, id="at-each-wait"),
     ],
 )
@@ -173,6 +175,7 @@ def test_a_flow_survives_kills(stack, apps, wire, centre, crm, moment, pattern, 
     assert (conversation["queue"], conversation["priority"], conversation["attributes"]["crmId"]) == (queue, 9, "c1")
     assert (len(crm.cases), customer.exits()["case"]) == (1, "failure" if "CRM POST" in killer.events else "next")
     assert centre.conversation(centre.conversations(queue, 2)[1])["customerId"] == conversation["customerId"]
+    assert [item["conversation"] for item in Work(centre).listed()] == [conversation["id"]]
     assert Knowledge(centre).report(centre.id("Help"))["totals"]["answered"] == 2
     [bot] = centre.admin.get("/bot-statistics", flow=flow)["items"]
     assert (bot["sessions"], bot["messages"]) == (1, {"answer": 1, "phrase": 1})

@@ -7,7 +7,7 @@ package enum StepCatalogue {
         HoursStep.self, DecisionTableStep.self, CallFlowStep.self, SetStep.self, DataActionStep.self,
         KnowledgeStep.self, IdentifyStep.self, AuthenticateStep.self, PaymentStep.self, OutcomeStep.self,
         TransferStep.self, CallbackStep.self, VoicemailStep.self, ForwardStep.self, OptOutStep.self,
-        UpdateItemStep.self, EndStep.self,
+        CreateTaskStep.self, UpdateItemStep.self, EndStep.self,
     ]
 
     private static let itemFields: [Schema.Field] = [

@@ -129,6 +129,7 @@ package struct FlowRehearsal: Sendable {
         case .lookup(.bot(let request)): return ["bot": .text(request.bot)]
         case .lookup(.knowledge(let request)): return ["query": .text(request.query)]
         case .lookup(.table(_, _, let values)), .identify(let values), .updateItem(let values): return values
+        case .createTask(let item): return item
         case .lookup(.dataAction(_, let inputs)):
             let step = program.step(at: state.place)
             let hidden = (inputs.members ?? []).map(\.name).filter {
@@ -159,6 +160,7 @@ extension FlowRequest {
         case .lookup(.hours): FlowResult(value: ["state": "open"])
         case .lookup: nil
         case .identify(let values), .updateItem(let values): FlowResult(value: values)
+        case .createTask(let item): FlowResult(value: ["id": "w-example", "dueDate": item["dueDate"] ?? .null])
         case .callback, .transfer, .call: FlowResult()
         }
     }

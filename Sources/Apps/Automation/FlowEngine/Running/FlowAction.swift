@@ -29,6 +29,8 @@ package enum FlowRequest: Sendable {
     case transfer(FlowTransfer)
     /// The body of `PATCH /workitems/{id}`. The result's value is the item.
     case updateItem(JSONValue)
+    /// The body of `POST /workitems`, without the conversation. The result's value has `id` and `dueDate`.
+    case createTask(JSONValue)
     case call(CallRequest)
 }
 

@@ -13,6 +13,7 @@ enum RunEffect: Codable {
     case bot(request: BotRequest), knowledge(request: KnowledgeRequest)
     /// The body of the cluster's request is in each of these.
     case identify(body: EmbeddedJSON), callback(body: EmbeddedJSON), transfer(body: EmbeddedJSON)
+    case createTask(body: EmbeddedJSON)
     case call(request: CallRequest)
     case end, fallBack
 
@@ -25,6 +26,7 @@ enum RunEffect: Codable {
         case .lookup(.bot(let request)): self = .bot(request: request)
         case .lookup(.knowledge(let request)): self = .knowledge(request: request)
         case .identify(let contact): self = .identify(body: EmbeddedJSON(contact))
+        case .createTask(let item): self = .createTask(body: EmbeddedJSON(item))
         case .call(let request): self = .call(request: request)
         // Publishing refuses this step in a flow for conversations.
         case .updateItem: self = .fallBack

@@ -113,6 +113,12 @@ struct RunEffects {
         _ = try await link(callback.id, to: customer, isUnverified: isUnverified)
     }
 
+    func createTask(_ request: JSONValue, by client: TandemClient, key: String) async throws -> FlowResult {
+        let body = request.setting("conversation", to: .text(conversation.id))
+        let item = try await client.createWorkItem(document: body, key: key)
+        return FlowResult(value: ["id": item["id"] ?? .null, "dueDate": item["dueDate"] ?? .null])
+    }
+
     private var isUnverified: Bool { conversation.customerUnverified == true }
 
     /// Returns the customer's record. An unverified link gives only what routing needs, and no name or identifier.

@@ -169,6 +169,7 @@ struct RunJob {
         case .callback(let body):
             try await effects.callBack(body.value, by: scoped, key: key)
             try await resume(with: FlowResult())
+        case .createTask(let body): try await resume(with: effects.createTask(body.value, by: scoped, key: key))
         case .call(let request):
             let result = try await line?.perform(request, attributes: effects.conversation.attributes, key: key)
             try await resume(with: result ?? .failure("This step needs a phone call."))
@@ -213,7 +214,7 @@ struct RunJob {
             ? "The cluster refused the request: \(refusal.type)."
             : "The cluster refused the value of: \(fields.joined(separator: ", "))."
         switch progress.pending.first {
-        case .identify, .callback, .transfer: try await resume(with: .failure(reason))
+        case .identify, .callback, .createTask, .transfer: try await resume(with: .failure(reason))
         // The lease's expiry moves the conversation instead.
         case .fallBack: throw TandemError.refused(refusal)
         default:

@@ -12,8 +12,12 @@ extension FactSource {
         "report_interactions", .moments(interaction: "number"), columns: common + ["direction", "reason"],
         rollUps: [RollUp("report_outcome_quarters", by: common + ["direction", "reason"], for: Metric.ofOutcomes)])
     static let statuses = FactSource(
-        "report_statuses", .periods(where: "presence <> 'offline' OR busy"), columns: ["division", "agent"],
-        rollUps: [RollUp("report_status_quarters", by: ["division", "agent"], for: Metric.ofStatuses)])
+        "report_statuses", .periods(where: "presence <> 'offline' OR busy"),
+        columns: ["division", "agent", "presence", "away"],
+        rollUps: [
+            RollUp("report_status_quarters", by: ["division", "agent"], for: Metric.ofStatuses),
+            RollUp("report_away_quarters", by: ["division", "agent", "presence", "away"], for: Metric.ofAway),
+        ])
     static let messages = FactSource(
         "report_messages", .moments(interaction: "interaction"), columns: common + ["agent"],
         rollUps: [RollUp("report_message_quarters", by: common + ["agent"], for: Metric.ofMessages)])
@@ -23,7 +27,7 @@ extension FactSource {
 
 extension ReportView {
     static let ofConversations = [queues, agents, skills, wrapUpCodes, channels, outcomes, sources, interactions]
-    static let standard = ofConversations + ofTasks
+    static let standard = ofConversations + [away] + ofTasks
 
     static let interactions = ReportView(
         "interactions", "Interactions", "The interactions that started in the period.", parts: [],

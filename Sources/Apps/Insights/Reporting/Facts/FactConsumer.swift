@@ -29,7 +29,7 @@ struct FactConsumer: FeedConsumer {
                     StatusPeriod(
                         agent: event.subject, division: event.division, began: event.time,
                         presence: event["presence"] ?? "", status: event["routingStatus"] ?? "",
-                        busy: event.data["busy"]?.flag == true))
+                        busy: event.data["busy"]?.flag == true, away: event["awayReason"] ?? ""))
             case "configuration":
                 guard let kind = event["kind"], let id = event["id"] else { break }
                 if event["action"] != "deleted" {

@@ -125,7 +125,8 @@ struct Resynchronization {
         let agent = try await cluster.agent(document.id)
         let period = StatusPeriod(
             agent: agent.id, division: document.division ?? "", began: start, presence: agent.presence,
-            status: agent.routingStatus, busy: agent.inHand.contains { $0.state != "alerting" && $0.state != "parked" })
+            status: agent.routingStatus, busy: agent.inHand.contains { $0.state != "alerting" && $0.state != "parked" },
+            away: agent.awayReason ?? "")
         try await database.transaction { try await FactWriter(transaction: $0, now: start).start([period]) }
     }
 

@@ -14,6 +14,8 @@ struct StatusPeriod: Fact {
     var status = "offQueue"
     /// Whether the agent has a contact or after-contact work.
     var busy = false
+    /// The id of the reason for being away, or empty. Nil in the rows of earlier releases.
+    var away: String? = ""
 
     /// Roll-ups hold neither open periods nor time offline.
     var quarters: [Int] {
@@ -27,7 +29,7 @@ extension [StatusPeriod] {
     mutating func start(_ next: StatusPeriod) {
         guard let last else { return append(next) }
         let isSame = last.presence == next.presence && last.status == next.status && last.busy == next.busy
-        guard next.began >= last.began, !isSame else { return }
+        guard next.began >= last.began, !isSame || last.away != next.away else { return }
         if next.began == last.began { removeLast() } else { self[count - 1].ended = next.began }
         append(next)
     }

@@ -1,0 +1,37 @@
+import JSONDocuments
+
+enum CreateTaskStep: StepKind {
+    static let info = StepInfo(
+        type: "createTask", title: "Create task", group: .routing,
+        summary: "Creates a work item that links to the conversation and its customer.",
+        description: """
+            The worktype supplies what is absent or blank. Each pass through the step creates one item, even if the \
+            flow is interrupted. The result has the item's id, and its dueDate if it has one.
+            """,
+        example: #"{"worktype": "refund", "name": "Refund for {{customer.name}}", "failure": "agent"}"#,
+        fields: [
+            StepField("worktype", "Worktype", .identifier, "The type of the item.", references: .worktypes).required,
+            .template("name", "Name", "The item's name in lists and offers.").required,
+            .message("details", "Details", "The item's description."),
+            .template("queue", "Queue", "The queue that gets the item.", references: .queues),
+            StepField(
+                "priority", "Priority", TransferStep.priorityField.schema, "A whole number.", role: .value),
+            .template("dueDate", "Due date", "A time such as 2026-01-31T12:00:00Z."),
+            .values("setAttributes", "Attributes", "The case data by name."),
+            .saveAs("The variable for the item."), .next,
+            .exit("failure", "Failure", "The step if the item is refused.").required,
+        ], awaits: .result)
+
+    static func enter(_ step: Step, _ turn: inout Turn) throws -> Transition {
+        var item = JSONValue.textFields([
+            "worktype": step.fields.string("worktype"), "name": try turn.requiredText("name", of: step),
+            "description": try turn.text("details", of: step), "queue": try turn.text("queue", of: step),
+            "dueDate": try turn.text("dueDate", of: step),
+        ])
+        item = item.setting("priority", to: try TransferStep.priority(of: step, turn).map(JSONValue.whole))
+        let attributes = try turn.object("setAttributes", of: step)
+        return turn.request(.createTask(item.setting("attributes", to: attributes == [:] ? nil : attributes)))
+    }
+
+    static func check(_ step: Step, _ checker: inout FlowChecker) { TransferStep.checkPriority(of: step, &checker) }
+}
