@@ -11,8 +11,10 @@ struct FailedReplyConsumer: FeedConsumer {
 
     let name = "failedReplies"
     let eventTypes: EventSelection = ["conversation.deliveryChanged"]
-    let batchInterval = Duration.milliseconds(250)
+    let batchInterval = Duration.seconds(1)
     let services: Services
+
+    func canWait(_ event: TandemEvent) -> Bool { FailedReply(event) == nil }
 
     func isAffected(by events: [TandemEvent], in database: Database) async throws -> Bool {
         events.contains { FailedReply($0) != nil }

@@ -30,7 +30,11 @@ struct FailedReplyJob: Sendable {
         guard let author = message.agent, !messages.contains(where: { $0.repeats(message) }) else { return .done }
         let snoozedAt = conversation.stateValue == .snoozed ? conversation.followUp?.since : nil
         switch failure.step(leftAt: conversation.endedAt ?? snoozedAt, now: services.now) {
-        case .nothing: return .done
+        case .nothing:
+            if conversation.endedAt == nil, snoozedAt == nil, conversation.owner != author {
+                try await alert(author, of: failure, "The conversation is open, but no longer with you.")
+            }
+            return .done
         case .checkAgain(let time): return .again(at: time)
         case .bringBack:
             try await bringBack(failure, to: author, fallback: channel?.1.account.routing.queue)
@@ -49,10 +53,13 @@ struct FailedReplyJob: Sendable {
             }
         }
         // There is no queue for it, or the version floor is below 3.
+        try await alert(author, of: failure, "The conversation could not be reopened.")
+    }
+
+    private func alert(_ author: String, of failure: FailedReply, _ detail: String) async throws {
         let alert = Alert(
             key: "channels/failed-reply/\(failure.conversation)/\(failure.number)", severity: .warning,
-            title: "Your reply did not reach the customer",
-            detail: "The conversation could not be reopened. It shows the reason.",
+            title: "Your reply did not reach the customer", detail: "\(detail) It shows the reason.",
             link: "/desktop/\(failure.conversation)", audience: .user(author))
         try await AlertInbox(services).raise(alert, in: services.database)
     }

@@ -65,7 +65,12 @@ export function publishEvents(desktop: Desktop, emit: (name: string, data: objec
     for (const { offer, conversation } of last.offers) {
       if (!now.offers.some((each) => each.offer === offer)) emit("offerEnded", { offer, conversation });
     }
-    for (const work of now.conversations) {
+    // A snoozed conversation leaves My work at once, but the parent must learn that the agent's part is over.
+    const snoozed = last.conversations.flatMap(({ conversation }) => {
+      const work = desktop.find(conversation);
+      return work?.state === "snoozed" ? [describeWork(work)] : [];
+    });
+    for (const work of [...snoozed, ...now.conversations]) {
       const before = last.conversations.find(({ conversation }) => conversation === work.conversation);
       const continues = before?.isConnected && work.isConnected && before.segment === work.segment;
       if (before?.isConnected && !continues) emit("ended", { ...work, segment: before.segment });
