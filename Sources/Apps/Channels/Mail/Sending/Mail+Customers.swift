@@ -7,6 +7,7 @@ extension Mail: CustomerMailer {
         try await ConfigurationStore<Mailbox>(services).document(mailbox)?.smtp != nil
     }
 
+    /// Rewrites the text's chat markup as plain text.
     package static func send(
         _ text: String, subject: String, to address: String, from mailbox: String, id: String, _ services: Services
     ) async throws -> String? {
@@ -15,7 +16,8 @@ extension Mail: CustomerMailer {
             return ChannelFailure.optedOut.description
         }
         do {
-            try await StaffMail.send(text, subject: subject, to: address, from: mailbox, id: id, services)
+            let plain = ChatMarkup.plain.rewrite(text)
+            try await StaffMail.send(plain, subject: subject, to: address, from: mailbox, id: id, services)
             return nil
         } catch ChannelFailure.rejected(let reason) {
             return reason

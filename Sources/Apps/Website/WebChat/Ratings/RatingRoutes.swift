@@ -27,7 +27,7 @@ struct RatingRoutes: Sendable {
             let segment = conversation.segmentToRate
         else { throw Problem.conflict("Only an ended conversation with an agent can be rated.") }
         let services = call.services
-        let comment = rating.comment?.trimmed
+        let comment = try await services.masked(rating.comment ?? "").trimmed
         try await services.database.transaction { transaction in
             try await ErasedConversations.refuse(id, in: transaction)
             try await RatingStore(database: transaction).put(
