@@ -109,7 +109,9 @@ class Examples:
             "integrations": integration,
             "journeys": {"name": "Example", "division": division, "nodes": [{"id": "a", "eventType": "acdStartEvent"}]},
             "knowledge-bases": named,
+            "away-reasons": named,
             "labels": named,
+            "macros": named | {"actions": [{"type": "end"}]},
             "matrix-accounts": messenger
             | {"homeserverUrl": centre.url, "userId": "@a:example.test", "accessToken": "a"},
             "model-providers": named | {"url": receiver.url, "chatModel": "chat"},
@@ -234,6 +236,9 @@ class Examples:
         elif operation.path == "/consents/{id}":
             self.centre.admin.post("/consents", self.consent | {"address": (address := self.account.new_customer())})
             id = self.centre.admin.get("/consents", q=address)["items"][0]["id"]
+        elif operation.path.endswith("/away-reason"):
+            id = self.chat.agent.id
+            self.centre.create("away-reasons", "Shared example")
         elif kind == "flow-runs":
             id = self.flow_run
         elif kind == "trigger-runs":
@@ -315,6 +320,8 @@ class Examples:
             "/capture-points/{id}/test": {"task": {"name": "Example"}},
             "/channels/{kind}/{id}/conversations": self.start,
             "/consents": self.consent,
+            "/agents/{id}/away-reason": {"awayReason": self.centre.id("Shared example")},
+            "/conversations/bulk": {"action": "prioritize", "priority": 0, "conversations": [self.chat.id]},
             "/conversations/{id}/labels": {"remove": ["example"]},
             "/conversations/{id}/mail-draft": {},
             "/conversations/{id}/replies": {"text": "Hello", "clientId": uuid.uuid4().hex},

@@ -20,6 +20,11 @@ export function openCommandPalette(): void {
   isOpen.set(true);
 }
 
+/** Lets a feature load its commands only when they are wanted. */
+export function useIsPaletteOpen(): boolean {
+  return useStore(isOpen);
+}
+
 /** Listens for shortcuts and shows the palette. The shell mounts it once. */
 export function CommandPalette() {
   useEffect(() => {

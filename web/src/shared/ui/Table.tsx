@@ -13,6 +13,8 @@ export interface Column<Row> {
   /** Replaces the header's text, for example with a checkbox. */
   headerCell?: ReactNode;
   cell: (row: Row) => ReactNode;
+  /** A narrow column of checkboxes, which the row's link does not cover. */
+  isSelection?: boolean;
   /** Left out at phone width. */
   secondary?: boolean;
   /** Takes about twice the width of the other columns. */
@@ -33,7 +35,7 @@ interface TableProps<Row> {
   label: string;
   columns: readonly Column<Row>[];
   rows: readonly Row[];
-  /** Makes the first cell a link, and the whole row its click target. */
+  /** Makes the first cell after any checkbox a link, and the whole row its click target. */
   link?: (row: Row) => string;
   /** A column's id, after "-" for descending order. Without `onSort` it is only the initial order. */
   sort?: string;
@@ -43,7 +45,8 @@ interface TableProps<Row> {
 }
 
 const idOf = ({ id, header }: { id?: string; header: string }) => id ?? header;
-const cellAttributes = ({ secondary, numeric }: { secondary?: boolean; numeric?: boolean }) => ({
+const cellAttributes = <Row,>({ secondary, numeric, isSelection }: Column<Row>) => ({
+  "data-selection": isSelection,
   "data-secondary": secondary,
   "data-numeric": numeric,
 });
@@ -52,6 +55,7 @@ export function Table<Row extends { id: string }>(props: TableProps<Row>) {
   const { label, columns, rows, link, onSort, scrolls } = props;
   const [ownSort, setOwnSort] = useState(props.sort);
   const sort = (onSort ? props.sort : ownSort) ?? "";
+  const linkIndex = columns.findIndex(({ isSelection }) => !isSelection);
   const table = (
     <table className="ui-table" aria-label={label}>
       <thead>
@@ -66,7 +70,7 @@ export function Table<Row extends { id: string }>(props: TableProps<Row>) {
           <tr key={row.id}>
             {columns.map((column, index) => (
               <td key={idOf(column)} {...cellAttributes(column)}>
-                {index === 0 && link ? (
+                {index === linkIndex && link ? (
                   <Link className="ui-table-link" to={link(row)}>
                     {column.cell(row)}
                   </Link>

@@ -72,4 +72,6 @@ export const t = defineTexts({
   week: "The regular week",
   timeZone: "Time zone",
   copyFailed: "The browser did not allow copying. The text is selected: copy it with the keyboard.",
+  selectRow: "Select {name}",
+  selectPage: "Select this page",
 } as const);

@@ -64,6 +64,13 @@ export const t = defineTexts({
   keepMine: "Keep mine",
   useTheirs: "Use theirs",
 
+  // New items
+  choose: "Choose…",
+  description: "Description",
+  dueDate: "Due date",
+  tasksOfConversation: "Tasks from this conversation",
+  noTasks: "No task was created from this conversation.",
+
   // Links
   links: "Links",
   noLinks: "No documents are linked.",

@@ -60,6 +60,10 @@ labels:
   - {id: refund, name: Refund, color: "#d9480f"}
 standardResponses:
   - {id: bye, name: Bye, text: "Thanks,\n  \"{{agent.name}}\"\n"}
+macros:
+  - {id: close, name: Close, actions: [{type: reply, response: bye}, {type: addLabels, labels: [refund]}, {type: end, wrapUpCode: sold}]}
+awayReasons:
+  - {id: huddle, name: Team huddle, presence: meeting, limitMinutes: 15}
 webDeployments:
   - {id: site, name: Site, allowedOrigins: [self], topics: [{id: help, label: Help, queue: east}]}
 integrations:

@@ -4,9 +4,10 @@ import { readLists } from "../../../shared/editing";
 import type { Choices } from "./server";
 
 /** A flow without a division may use these from all divisions. */
-const routingLists = ["queues", "skills", "service-lines", "workbins"];
-export const itemLists = [...routingLists, "decision-tables", "data-actions", "flows", "knowledge-bases"];
-const conversationLists = [...itemLists.filter((list) => list !== "workbins"), "bots", "payment-applications"];
+const routingLists = ["queues", "skills", "service-lines", "workbins", "worktypes"];
+const allLists = [...routingLists, "decision-tables", "data-actions", "flows", "knowledge-bases"];
+export const itemLists = allLists.filter((list) => list !== "worktypes");
+const conversationLists = [...allLists.filter((list) => list !== "workbins"), "bots", "payment-applications"];
 
 /** Reloads when the user returns, perhaps from creating a queue or publishing a table in another tab. */
 export function useReloadOnFocus(reload: () => void): void {

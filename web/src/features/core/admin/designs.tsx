@@ -10,6 +10,7 @@ import { scheduleDesign } from "./hours/scheduleDesign";
 import type { Design } from "./kinds/design";
 import { WidgetSnippet } from "./kinds/WidgetSnippet";
 import { ModelTest } from "./ModelTest";
+import { macroDesign } from "./macros/macroDesign";
 import { memberListDesign, queueDesign } from "./queues/queueDesign";
 import { roleDesign } from "./roles/roleDesign";
 import { destinationDesign } from "./status/destinationDesign";
@@ -25,6 +26,7 @@ export const designs: Record<string, Design> = {
   skills: skillDesign,
   schedules: scheduleDesign,
   roles: roleDesign,
+  macros: macroDesign,
   ...telephonyDesigns,
   ...colleagueDesigns,
   "alert-destinations": destinationDesign,

@@ -4,14 +4,16 @@ import type { ComponentType } from "react";
 import { UnverifiedBadge } from "./conversation/UnverifiedBadge";
 import { FollowUpTool } from "./followup/FollowUpTool";
 import { SnoozedList } from "./followup/SnoozedList";
+import { MacroTool } from "./macros/MacroTool";
 import type { Work } from "./model/work";
+import { CreateTask } from "./task/CreateTask";
 import { copyText, type MessageAction } from "./thread/messageAction";
 
 /**
  * Mounted while a conversation is open, also after its end. A tool calls `useCommands` with `menu` to add entries to
  * the More menu, and renders only its dialogs.
  */
-export const conversationTools: ComponentType<{ work: Work }>[] = [FollowUpTool];
+export const conversationTools: ComponentType<{ work: Work }>[] = [FollowUpTool, MacroTool, CreateTask];
 
 /** Beside the customer's name in the header. */
 export const nameBadges: ComponentType<{ work: Work }>[] = [UnverifiedBadge];

@@ -1,7 +1,14 @@
 import peopleIcon from "icons/people.svg";
 import moreIcon from "icons/three-dots.svg";
-import { api } from "../../../shared/api";
-import type { LiveAgent, LiveWork, PresenceInput, StatisticsRow, Wallboard } from "../../../shared/api/generated";
+import { api, useList, useSession } from "../../../shared/api";
+import type {
+  AwayReason,
+  LiveAgent,
+  LiveWork,
+  PresenceInput,
+  StatisticsRow,
+  Wallboard,
+} from "../../../shared/api/generated";
 import { Link, useQueryParameter } from "../../../shared/router";
 import { formatNumber } from "../../../shared/text";
 import {
@@ -17,24 +24,15 @@ import {
   Table,
   toastError,
 } from "../../../shared/ui";
+import { AgentStatus } from "./AgentStatus";
 import { Elapsed } from "./Elapsed";
 import { viewPath } from "./filters";
-import {
-  byName,
-  hasText,
-  percent,
-  seconds,
-  statuses,
-  statusOf,
-  statusTone,
-  takesOffers,
-  useCanSupervise,
-} from "./model";
+import { byName, hasText, percent, seconds, statuses, statusOf, takesOffers, useCanSupervise } from "./model";
 import { t } from "./texts";
 import { useAgentStatistics } from "./useAgentStatistics";
 import { agentRowLimit } from "./useBoard";
 
-type Row = LiveAgent & { statistics?: StatisticsRow };
+type Row = LiveAgent & { statistics?: StatisticsRow; reason?: AwayReason };
 
 function figure(
   id: "handled" | "averageHandle" | "averageWrapUp" | "occupancy",
@@ -65,7 +63,7 @@ const columns: Column<Row>[] = [
     id: "status",
     header: t("status"),
     sortBy: (agent) => statuses.indexOf(statusOf(agent)),
-    cell: (agent) => <Badge tone={statusTone(statusOf(agent))}>{t(`status.${statusOf(agent)}`)}</Badge>,
+    cell: (agent) => <AgentStatus agent={agent} reason={agent.reason} />,
   },
   {
     id: "time",
@@ -105,11 +103,17 @@ export function AgentsView({ board, isSelecting, onChange }: AgentsViewProps) {
   const sort = chosenSort || "status";
   const canSupervise = useCanSupervise();
   const statistics = useAgentStatistics(board);
+  const mayReadReasons = useSession().permissions.includes("awayReasons.read");
+  const reasons = useList("/away-reasons", { isNeeded: mayReadReasons }).data ?? [];
   // An instance of the previous release does not filter.
   const rows: Row[] = board.agents
     .filter((agent) => hasText(agent.name, search) && (!status || statusOf(agent) === status))
     .sort(byName)
-    .map((agent) => ({ ...agent, statistics: statistics.get(agent.id) }));
+    .map((agent) => ({
+      ...agent,
+      statistics: statistics.get(agent.id),
+      reason: reasons.find(({ id }) => id === agent.awayReason),
+    }));
   if (rows.length === 0 && isSelecting) return null;
   if (rows.length === 0) return <EmptyState icon={peopleIcon} title={t("noAgents")} description={t("noAgentsHint")} />;
   const shown = sortRows(rows, columns, sort).slice(0, agentRowLimit);

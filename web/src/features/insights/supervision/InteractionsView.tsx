@@ -2,6 +2,7 @@ import emptyIcon from "icons/check2-circle.svg";
 import { useState } from "react";
 import { api, usePolled, withNewParameters } from "../../../shared/api";
 import type { Conversation, Wallboard } from "../../../shared/api/generated";
+import { BulkBar, useBulkSelection } from "../../../shared/bulk";
 import { useQueryParameter } from "../../../shared/router";
 import { formatNumber } from "../../../shared/text";
 import { Badge, type Column, EmptyState, Icon, mediumOf, Table, WhenLoaded } from "../../../shared/ui";
@@ -32,30 +33,35 @@ export function InteractionsView({ state, board }: { state: "waiting" | "connect
     },
     [query, !ids && !queue],
   );
+  const selection = useBulkSelection<Conversation>(result.data?.items ?? [], customerOf, JSON.stringify(query));
   const columns: Column<Conversation>[] = [
+    ...(selection.checkboxes ? [selection.checkboxes] : []),
     { header: t("customer"), wide: true, cell: (row) => <Customer row={row} isSelected={row.id === selected} /> },
     { header: t("queue"), secondary: true, cell: (row) => nameIn(board.queues, row.queue) },
     ...(selected ? [] : [channel]),
     ...(state === "waiting" ? waitingColumns : connectedColumns(names)),
   ];
   return (
-    <WhenLoaded result={result}>
-      {({ items, total }) =>
-        items.length === 0 ? (
-          <EmptyState icon={emptyIcon} title={t(`empty.${state}`)} description={t("emptyHint")} />
-        ) : (
-          <>
-            <Table
-              label={t(`view.${state}`)}
-              columns={columns}
-              rows={items}
-              link={({ id }) => viewPath(state, { conversation: id })}
-            />
-            {total > rowLimit && <p className="live-note">{t("partial", { shown: items.length, total })}</p>}
-          </>
-        )
-      }
-    </WhenLoaded>
+    <>
+      <WhenLoaded result={result}>
+        {({ items, total }) =>
+          items.length === 0 ? (
+            <EmptyState icon={emptyIcon} title={t(`empty.${state}`)} description={t("emptyHint")} />
+          ) : (
+            <>
+              <Table
+                label={t(`view.${state}`)}
+                columns={columns}
+                rows={items}
+                link={({ id }) => viewPath(state, { conversation: id })}
+              />
+              {total > rowLimit && <p className="live-note">{t("partial", { shown: items.length, total })}</p>}
+            </>
+          )
+        }
+      </WhenLoaded>
+      <BulkBar selection={selection} onChange={result.reload} />
+    </>
   );
 }
 

@@ -74,6 +74,8 @@ export const t = defineTexts({
   takeOffQueue: "Take off queue",
   setOffline: "Set offline",
 
+  overLimit: "Over {minutes} min",
+  tasks: "Tasks from this conversation",
   "state.new": "New",
   "state.scheduled": "Scheduled",
   "state.waiting": "Waiting",

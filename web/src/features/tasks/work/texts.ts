@@ -87,8 +87,6 @@ export const t = defineTexts({
   takeNamed: "Take {name}",
   takeNext: "Take next",
   takeNextFrom: "Take next from {name}",
-  select: "Select {name}",
-  selectPage: "Select this page",
   selectAll: "Select all pages",
   selected: "{count} selected",
   notOnPage: "{count} not on this page",

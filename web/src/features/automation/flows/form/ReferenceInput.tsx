@@ -10,6 +10,7 @@ import { VariableInput } from "./VariableInput";
 const pages: Record<string, string> = {
   "decision-tables": "/automation/tables",
   "data-actions": "/automation/actions",
+  worktypes: "/automation/worktypes",
   workbins: "/automation/workbins",
   bots: "/automation/bots",
   "knowledge-bases": "/automation/knowledge",

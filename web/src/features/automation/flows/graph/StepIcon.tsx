@@ -1,6 +1,7 @@
 import knowledge from "icons/book.svg";
 import set from "icons/braces.svg";
 import say from "icons/chat-left-text.svg";
+import createTask from "icons/clipboard-plus.svg";
 import hours from "icons/clock.svg";
 import payment from "icons/credit-card.svg";
 import callFlow from "icons/diagram-3.svg";
@@ -49,6 +50,7 @@ const icons: Record<string, string> = {
   voicemail,
   forward,
   optOut,
+  createTask,
   updateItem,
   end,
 };

@@ -8,8 +8,9 @@ import { type ReactNode, useContext, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { Button, Icon, IconButton } from "../../../../shared/ui";
 import { t } from "../texts";
-import { type Draft, type DraftObject, toDraft } from "./draft";
+import { applies, type Draft, type DraftObject, toDraft } from "./draft";
 import { FormContext, type ValueProps } from "./formContext";
+import { optionsFor, type References } from "./references";
 import { itemsOf, labelOf, propertiesOf, type Schema, shapeOf } from "./schema";
 import "./Rows.css";
 
@@ -18,7 +19,7 @@ export type ListProps = ValueProps<Draft[]> & { renderItem: (item: ValueProps) =
 /** The items of an array, to add and remove. Objects are cards that can be reordered; one is open at a time. */
 export function Rows({ label, schema, pointer, value, onChange, renderItem }: ListProps) {
   const ref = useRef<HTMLDivElement>(null);
-  const { errors, readOnly } = useContext(FormContext);
+  const { errors, readOnly, references } = useContext(FormContext);
   const invalid = Object.keys(errors);
   const [openIndex, setOpenIndex] = useState(value.length === 1 ? 0 : undefined);
   const itemSchema = itemsOf(schema);
@@ -72,7 +73,7 @@ export function Rows({ label, schema, pointer, value, onChange, renderItem }: Li
           >
             <Icon icon={isOpen ? openIcon : closedIcon} size={11} />
             <strong>{name}</strong>
-            <span className="truncate muted">{summary(itemSchema, item as DraftObject)}</span>
+            <span className="truncate muted">{summary(itemSchema, item as DraftObject, references)}</span>
           </button>
           {index > 0 && action("moveUp", upIcon, moveTo(index - 1))}
           {index < value.length - 1 && action("moveDown", downIcon, moveTo(index + 1))}
@@ -100,7 +101,14 @@ export function Rows({ label, schema, pointer, value, onChange, renderItem }: Li
 }
 
 /** Returns the text that best identifies an item while its card is closed. */
-function summary(schema: Schema, item: DraftObject): string | undefined {
+function summary(schema: Schema, item: DraftObject, references: References): string | undefined {
+  const shown = (name: string) => {
+    const field = schema.properties?.[name] ?? {};
+    const values = applies(field, item) ? [item[name] ?? []].flat().map(String) : [];
+    const options = optionsFor(field.items ? itemsOf(field) : field, references, values);
+    return values.map((value) => options?.find((option) => option.value === value)?.label ?? value).join(", ");
+  };
+  if (schema.summary) return schema.summary(item, shown);
   const isText = (value: unknown): value is string => !!value && typeof value === "string";
   const first = propertiesOf(schema).find(({ name }) => isText(item[name]));
   const text = String(first && item[first.name]);

@@ -12,6 +12,7 @@ import standardResponsesIcon from "icons/chat-quote.svg";
 import groupsIcon from "icons/collection.svg";
 import modelProvidersIcon from "icons/cpu.svg";
 import paymentsIcon from "icons/credit-card.svg";
+import awayReasonsIcon from "icons/cup-hot.svg";
 import groupMappingsIcon from "icons/diagram-3.svg";
 import ingestionIcon from "icons/ear.svg";
 import sendingDomainsIcon from "icons/envelope-check.svg";
@@ -22,6 +23,7 @@ import trunksIcon from "icons/hdd-network.svg";
 import agentsIcon from "icons/headset.svg";
 import queuesIcon from "icons/inboxes.svg";
 import oauthClientsIcon from "icons/key.svg";
+import macrosIcon from "icons/lightning-charge.svg";
 import attendantsIcon from "icons/mic.svg";
 import skillsIcon from "icons/mortarboard.svg";
 import voiceQueuesIcon from "icons/music-note-beamed.svg";
@@ -77,12 +79,14 @@ const appearances: Record<string, Appearance> = {
   members: { group: "people", icon: membersIcon, title: t("members"), description: t("membersAbout") },
   groups: { group: "people", icon: groupsIcon, title: t("groups"), description: t("groupsAbout") },
   utilization: { group: "people", icon: utilizationIcon, title: t("utilization"), description: t("utilizationAbout") },
+  "away-reasons": { group: "people", icon: awayReasonsIcon },
   "sending-domains": { group: "channels", icon: sendingDomainsIcon },
   "web-deployments": { group: "channels", icon: webDeploymentsIcon },
   "social-topics": { group: "channels", icon: topicsIcon },
   "social-ingestion-rules": { group: "channels", icon: ingestionIcon },
   "social-escalation-rules": { group: "channels", icon: escalationIcon },
   "standard-responses": { group: "channels", icon: standardResponsesIcon },
+  macros: { group: "channels", icon: macrosIcon },
   "screen-pops": { group: "channels", icon: screenPopsIcon },
   "embedded-desktops": { group: "channels", icon: embeddedIcon },
   "case-systems": { group: "channels", icon: caseSystemsIcon },

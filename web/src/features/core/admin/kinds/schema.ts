@@ -24,6 +24,8 @@ export interface Schema {
   when?: [sibling: string, ...values: string[]];
   /** An absent value differs from an empty one, so a switch turns the whole field on and off. */
   switchable?: boolean;
+  /** The text of a list item's closed card. `shown` returns a field's value as the form shows it, if it applies. */
+  summary?: (item: Record<string, unknown>, shown: (name: string) => string) => string;
 }
 
 /** How a value is edited. Whatever has no control of its own is edited as JSON text. */

@@ -14,6 +14,7 @@ import { t as channelText } from "../channel/texts";
 import type { ConversationData } from "../model/conversationData";
 import { addressOf, isOfCampaign, skillNamesOf } from "../model/identity";
 import { canLinkCustomer, servesCustomer, type Work } from "../model/work";
+import { TaskSection } from "../task/CreateTask";
 import { t } from "../texts";
 import { CustomerCard } from "./CustomerCard";
 import { DetailSection } from "./DetailSection";
@@ -60,6 +61,7 @@ export function CustomerDetails({ work, campaign, onLink, onCallBack, onExplain 
           </Button>
         )}
       </DetailSection>
+      <TaskSection conversation={data.id} />
       {data.conversation?.customerId && !data.isCustomerHidden && (
         <DetailSection title={t("journey")}>
           <Journey data={data} />

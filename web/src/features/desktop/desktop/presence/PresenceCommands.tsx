@@ -2,18 +2,20 @@ import presenceIcon from "icons/circle.svg";
 import queueIcon from "icons/headset.svg";
 import soundIcon from "icons/volume-up.svg";
 import { useStore } from "../../../../shared/state";
-import { useCommands } from "../../../../shared/ui";
+import { useCommands, useIsPaletteOpen } from "../../../../shared/ui";
 import { presences, takesOffers } from "../model/presence";
 import { shortcuts } from "../shortcuts";
 import { useAgent, useDesktop } from "../state/context";
 import { t } from "../texts";
+import { useAwayReasons } from "./useAwayReasons";
 import { usePresence } from "./usePresence";
 
 export function PresenceCommands() {
   const { agent } = useAgent();
   const { alerts } = useDesktop();
   const isMuted = useStore(alerts.isMuted);
-  const { choose, setOnQueue } = usePresence();
+  const { choose, chooseReason, setOnQueue } = usePresence();
+  const reasons = useAwayReasons(useIsPaletteOpen());
   const isOnQueue = !!agent && takesOffers(agent);
   const group = t("presence");
   useCommands([
@@ -31,6 +33,14 @@ export function PresenceCommands() {
       group,
       icon: presenceIcon,
       run: () => choose(presence),
+    })),
+    ...reasons.map(({ id, name, presence }) => ({
+      id: `desktop.awayReason.${id}`,
+      label: t("setPresence", { presence: name }),
+      keywords: presence,
+      group,
+      icon: presenceIcon,
+      run: () => chooseReason(id),
     })),
     {
       id: "desktop.sounds",

@@ -6,6 +6,7 @@ import { isSpoken } from "../../../../shared/conversation";
 import { usePhone } from "../../../../shared/phone";
 import { formatList } from "../../../../shared/text";
 import { Badge, IconButton, LinkButton, mediumOf, WhenLoaded } from "../../../../shared/ui";
+import { ConversationTasks, useConversationTasks } from "../../../../shared/workitem";
 import { customerOf, useCanSupervise } from "../model";
 import { t } from "../texts";
 import { explainWait } from "./explainWait";
@@ -67,6 +68,7 @@ function Details({ conversation, onChange }: { conversation: Conversation; onCha
         )}
         {isUnanswered(conversation) && <WhyWaiting id={id} names={names} />}
         {!!offers?.length && <Offers offers={offers} names={names} />}
+        <Tasks id={id} state={state} />
       </div>
       {canListen && isListening && <Transcript conversation={conversation} names={names} />}
       {canRead &&
@@ -76,6 +78,17 @@ function Details({ conversation, onChange }: { conversation: Conversation; onCha
           <Transcript conversation={conversation} names={names} />
         ))}
     </>
+  );
+}
+
+function Tasks({ id, state }: { id: string; state: string }) {
+  const result = useConversationTasks(id, state);
+  if (!result.data?.items.length) return null;
+  return (
+    <div className="live-sentences">
+      <h3>{t("tasks")}</h3>
+      <ConversationTasks result={result} />
+    </div>
   );
 }
 

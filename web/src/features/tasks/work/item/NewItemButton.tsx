@@ -1,7 +1,6 @@
 import addIcon from "icons/plus-lg.svg";
-import { useMemo, useState } from "react";
-import { api, randomId, useSession } from "../../../../shared/api";
-import type { Worktype } from "../../../../shared/api/generated";
+import { useState } from "react";
+import { api, useSession } from "../../../../shared/api";
 import { navigate } from "../../../../shared/router";
 import { useFields } from "../../../../shared/state";
 import {
@@ -11,12 +10,11 @@ import {
   FormDialog,
   Input,
   rejectFields,
-  TextArea,
   toast,
   useCommands,
   WhenLoaded,
 } from "../../../../shared/ui";
-import { CaseInput, incomplete, labelFor, parseTexts, TimeInput } from "../../../../shared/workitem";
+import { NewItemFields, useNewItem } from "../../../../shared/workitem";
 import { priorityProblem } from "../actions/ActionDialog";
 import { useDirectory, useLoadedDirectory } from "../directory";
 import { NamedSelect } from "../NamedSelect";
@@ -38,133 +36,63 @@ export function NewItemButton() {
   );
 }
 
-function useNewItem(worktypes: readonly Worktype[]) {
+function NewItemDialog({ onClose }: { onClose: () => void }) {
   const session = useSession();
-  const fields = useFields({
-    worktype: "",
-    name: "",
-    description: "",
-    priority: "",
-    dueDate: "",
-    workbin: "",
-    externalTag: "",
-    caseData: new Map<string, string>(),
-  });
-  const { values } = fields;
-  const worktype = worktypes.find(({ id }) => id === values.worktype || worktypes.length === 1);
-  const texts = new Map(
-    worktype?.attributes?.map((each) => [each.name, values.caseData.get(each.name) ?? String(each.default ?? "")]),
-  );
-  // biome-ignore lint/correctness/useExhaustiveDependencies: an unchanged form must not create a second item.
-  const idempotencyKey = useMemo(() => randomId(), [values]);
+  const directory = useLoadedDirectory();
+  const workbins = useDirectory().workbin;
+  const worktypes = directory.data?.worktype ?? [];
+  const form = useNewItem(worktypes);
+  const { values, set, bind } = useFields({ priority: "", workbin: "", externalTag: "" });
   const create = async () => {
-    const [name, externalTag] = [values.name.trim(), values.externalTag.trim() || undefined];
-    const { values: attributes, problems } = parseTexts(texts, worktype);
-    rejectFields({
-      ...problems,
-      "/worktype": !worktype && t("required"),
-      "/name": !name && t("required"),
-      "/priority": !!values.priority && priorityProblem(values.priority),
-      "/dueDate": values.dueDate === incomplete && t("incompleteDate"),
-    });
+    const externalTag = values.externalTag.trim() || undefined;
     const body = {
-      worktype: worktype?.id,
-      name,
+      ...form.read({ "/priority": !!values.priority && priorityProblem(values.priority) }),
       externalTag,
-      attributes,
-      description: values.description.trim() || undefined,
       priority: values.priority ? Number(values.priority) : undefined,
-      dueDate: values.dueDate || undefined,
       workbin: values.workbin || undefined,
     };
     // For a known tag the API returns the first item and ignores the form. A dry run gives a new item the version 0.
     const known = externalTag ? await api.post("/workitems", { query: { dryRun: "true" }, body }) : undefined;
     rejectFields({ "/externalTag": !!known?.version && t("tagInUse", { name: known.name }) });
-    const { id } = await api.post("/workitems", { body, idempotencyKey });
+    const { id, name } = await form.create(body);
     toast(t("created", { name }));
     // An agent may create an item for a queue whose items they cannot read.
     if (supervises(session)) navigate(itemPath(id));
   };
-  return { ...fields, worktype, texts, create };
-}
-
-function NewItemDialog({ onClose }: { onClose: () => void }) {
-  const directory = useLoadedDirectory();
-  const worktypes = directory.data?.worktype ?? [];
-  const form = useNewItem(worktypes);
+  const fields = (errors: Readonly<Record<string, string>>) => (
+    <NewItemFields form={form} errors={errors}>
+      {supervises(session) && (
+        <Field label={t("priority")} error={errors["/priority"]} optional>
+          <Input placeholder={t("fromWorktype")} {...bind("priority")} />
+        </Field>
+      )}
+      <Field label={t("workbin")} error={errors["/workbin"]} optional>
+        <NamedSelect
+          none={t("fromWorktype")}
+          options={workbins}
+          value={values.workbin}
+          onChange={(id) => set("workbin", id)}
+        />
+      </Field>
+      <Field label={t("externalTag")} error={errors["/externalTag"]} optional>
+        <Input autoComplete="off" {...bind("externalTag")} />
+      </Field>
+    </NewItemFields>
+  );
   return (
     <FormDialog
       title={t("newItem")}
       size="large"
       submitLabel={t("create")}
       disabled={worktypes.length === 0}
-      onSubmit={form.create}
+      onSubmit={create}
       onClose={onClose}
     >
       {(errors) => (
         <WhenLoaded result={directory}>
-          {() => (worktypes.length === 0 ? <Banner>{t("noWorktypes")}</Banner> : <Fields {...form} errors={errors} />)}
+          {() => (worktypes.length === 0 ? <Banner>{t("noWorktypes")}</Banner> : fields(errors))}
         </WhenLoaded>
       )}
     </FormDialog>
-  );
-}
-
-type FieldsProps = ReturnType<typeof useNewItem> & { errors: Readonly<Record<string, string>> };
-
-function Fields({ values, set, bind, worktype, texts, errors }: FieldsProps) {
-  const directory = useDirectory();
-  const session = useSession();
-  const field = (name: Exclude<keyof typeof values, "caseData">) => ({ label: t(name), error: errors[`/${name}`] });
-  return (
-    <div className="workitem-fields">
-      <Field {...field("worktype")}>
-        <NamedSelect
-          none={t("choose")}
-          options={directory.worktype}
-          value={worktype?.id}
-          onChange={(id) => set("worktype", id)}
-        />
-      </Field>
-      <Field {...field("name")}>
-        <Input autoComplete="off" {...bind("name")} />
-      </Field>
-      {worktype?.attributes?.map((each) => (
-        <Field
-          key={each.name}
-          label={labelFor(each)}
-          optional={!each.required}
-          error={errors[`/attributes/${each.name}`]}
-        >
-          <CaseInput
-            attribute={each}
-            value={texts.get(each.name) ?? ""}
-            onChange={(text) => set("caseData", new Map(values.caseData).set(each.name, text))}
-          />
-        </Field>
-      ))}
-      <Field {...field("description")} optional>
-        <TextArea rows={2} value={values.description} onChange={({ target }) => set("description", target.value)} />
-      </Field>
-      {supervises(session) && (
-        <Field {...field("priority")} optional>
-          <Input placeholder={t("fromWorktype")} {...bind("priority")} />
-        </Field>
-      )}
-      <Field {...field("dueDate")} optional>
-        <TimeInput value={values.dueDate} onChange={(time) => set("dueDate", time)} />
-      </Field>
-      <Field {...field("workbin")} optional>
-        <NamedSelect
-          none={t("fromWorktype")}
-          options={directory.workbin}
-          value={values.workbin}
-          onChange={(id) => set("workbin", id)}
-        />
-      </Field>
-      <Field {...field("externalTag")} optional>
-        <Input autoComplete="off" {...bind("externalTag")} />
-      </Field>
-    </div>
   );
 }

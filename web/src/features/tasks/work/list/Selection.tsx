@@ -1,66 +1,29 @@
 import clearIcon from "icons/x-lg.svg";
-import { type MouseEvent, useRef } from "react";
 import { useAction } from "../../../../shared/api";
 import type { WorkItem } from "../../../../shared/api/generated";
-import { Button, Checkbox, type Column, IconButton, toast, toastError } from "../../../../shared/ui";
+import {
+  Button,
+  type Column,
+  IconButton,
+  type Selection,
+  toast,
+  toastError,
+  useSelectionColumn,
+  withoutRows,
+} from "../../../../shared/ui";
 import { ActionMenu } from "../actions/ActionMenu";
 import { type ActionName, actions } from "../actions/actions";
 import { useActions } from "../actions/useActions";
 import { t } from "../texts";
 import { readItems, useParameters } from "./parameters";
 
-type Items = readonly WorkItem[];
-
 const selectionLimit = 1000;
 
-interface SelectionProps {
-  /** The rows on the screen. */
-  page: Items;
-  selected: Items;
-  onSelect: (items: Items) => void;
+export function useItemCheckboxes(selection: Selection<WorkItem>, disabled: boolean): Column<WorkItem> {
+  return useSelectionColumn(selection, { nameOf: ({ name }) => name, limit: selectionLimit, disabled });
 }
 
-/** Returns the column of checkboxes. With Shift, a checkbox also changes the rows since the one used before. */
-export function useSelectionColumn({ page, selected, onSelect }: SelectionProps, disabled: boolean): Column<WorkItem> {
-  const anchor = useRef<string>();
-  const isExtending = useRef(false);
-  const ids = new Set(selected.map(({ id }) => id));
-  const set = (items: Items, isOn: boolean) => {
-    const others = without(selected, items);
-    onSelect(isOn ? [...others, ...items].slice(0, selectionLimit) : others);
-  };
-  const setRow = (item: WorkItem, isOn: boolean) => {
-    const ends = [page.indexOf(item), page.findIndex(({ id }) => id === anchor.current)];
-    const isRange = isExtending.current && selected.length > 0 && !ends.includes(-1);
-    set(isRange ? page.slice(Math.min(...ends), Math.max(...ends) + 1) : [item], isOn);
-    anchor.current = item.id;
-  };
-  const noteShift = ({ shiftKey }: MouseEvent) => {
-    isExtending.current = shiftKey;
-  };
-  const checkbox = (label: string, items: Items, onChange: (isOn: boolean) => void) => (
-    <div onClickCapture={noteShift}>
-      <Checkbox
-        hideLabel
-        label={label}
-        checked={items.every(({ id }) => ids.has(id))}
-        disabled={disabled}
-        onChange={onChange}
-      />
-    </div>
-  );
-  return {
-    header: t("selectPage"),
-    headerCell: checkbox(t("selectPage"), page, (isOn) => set(page, isOn)),
-    cell: (item) => checkbox(t("select", { name: item.name }), [item], (isOn) => setRow(item, isOn)),
-  };
-}
-
-function without(items: Items, others: Items): Items {
-  return items.filter(({ id }) => !others.some((other) => other.id === id));
-}
-
-interface SelectionBarProps extends SelectionProps {
+interface SelectionBarProps extends Selection<WorkItem> {
   /** Whether the list has other pages. */
   hasMore: boolean;
   onChange: () => void;
@@ -79,7 +42,7 @@ export function SelectionBar({ page, selected, hasMore, onSelect, onChange }: Se
       if (!isComplete) toast(t("selectionCut", { count: items.length }), "warning");
     }, toastError),
   );
-  const unseen = without(selected, page).length;
+  const unseen = withoutRows(selected, page).length;
   return (
     <>
       {selected.length > 0 && (

@@ -13,7 +13,7 @@ import { supervises, takesWork } from "../rights";
 import { t } from "../texts";
 import { chosenColumns, tableColumn } from "./columns";
 import { defaultSort, readPage, useParameters } from "./parameters";
-import { SelectionBar, useSelectionColumn } from "./Selection";
+import { SelectionBar, useItemCheckboxes } from "./Selection";
 import { Toolbar } from "./Toolbar";
 
 const pageSize = 50;
@@ -33,7 +33,7 @@ export function TaskList() {
   const selected = chosen.flatMap((item) => items.find(({ id }) => id === item.id) ?? (isWhole ? [] : item));
   if (selected.length < chosen.length) onSelect(selected);
   const selection = { page: items, selected, onSelect };
-  const checkboxes = useSelectionColumn(selection, !isCurrent);
+  const checkboxes = useItemCheckboxes(selection, !isCurrent);
   const take: Column<WorkItem> = {
     header: t("actions"),
     headerCell: <span className="visually-hidden">{t("actions")}</span>,

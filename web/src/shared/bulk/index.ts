@@ -1,0 +1,2 @@
+export { BulkBar } from "./BulkBar";
+export { type BulkSelection, useBulkSelection } from "./useBulkSelection";
