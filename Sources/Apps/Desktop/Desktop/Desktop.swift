@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import MessageStore
 
 /// The agent desktop's event connection, notes, read marks, files and standard responses.
 package enum Desktop: Feature {
@@ -25,6 +26,7 @@ package enum Desktop: Feature {
 
     package static func declare(in declarations: inout Registry.Declarations) {
         declarations.provide((any ConversationShareSource.Type).self, by: ConversationShares.self)
+        declarations.provide((any ConversationTextSource.Type).self, by: Self.self)
     }
 
     package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
