@@ -63,7 +63,8 @@ struct UnreadRepliesJob: Sendable {
         let start = max(read, mailed, messages.last { $0.from == "customer" }?.number ?? 0)
         var replies: [UnreadReplies.Reply] = []
         for message in messages where message.from == "agent" && message.number > start {
-            guard ["pending", "delivered"].contains(message.delivery?.state ?? "pending") else { continue }
+            let isUnread = ["pending", "delivered"].contains(message.delivery?.state ?? "pending")
+            guard isUnread, message.redacted != true else { continue }
             replies.append(
                 UnreadReplies.Reply(
                     number: message.number, time: message.time,
