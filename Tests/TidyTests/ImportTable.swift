@@ -131,7 +131,7 @@ enum ImportTable {
         "CustomerSearch": Row(9, feature + " Alerts"),
         "Alerts": Row(8, feature),
         "Imports": Row(8, feature + " Cryptography Hummingbird PhoneNumbers TableFiles Tables TextFiles"),
-        "MessageStore": Row(8, feature + " Cryptography Hummingbird"),
+        "MessageStore": Row(8, feature + " Cryptography Hummingbird NIOCore NIOPosix"),
         "DataActions": Row(9, feature + " Alerts CPostgres Expressions Hummingbird"),
         "Dashboards": Row(9, feature + " Reporting Hummingbird"),
         "JourneyAnalysis": Row(9, feature + " Alerts"),
@@ -170,7 +170,7 @@ enum ImportTable {
         "CGMime": Row(0, ""),
         "CGumbo": Row(0, ""),
         "HTMLText": Row(1, "CGumbo Foundation"),
-        "MailFormat": Row(4, "CGMime COpenSSL HTMLText MailAddresses Foundation"),
+        "MailFormat": Row(4, "CardNumbers CGMime COpenSSL HTMLText MailAddresses Foundation"),
         "Channels": Row(
             13,
             feature

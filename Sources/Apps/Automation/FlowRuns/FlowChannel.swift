@@ -84,7 +84,7 @@ package struct FlowChannel: Sendable {
     ) async throws -> String? {
         guard conversation.lease?.holder == RunEffects.holder else { return nil }
         let formats = program.bots.isEmpty ? nil : try await lookups.bots.sensitiveFormats(of: program.bots)
-        var inputs = inputs
+        var inputs = awaitsMessage ? try await services.masked(inputs) { $0.fields($1) } : inputs
         if let formats, awaitsMessage { inputs = inputs.mapValues { SpokenMasking.masked($0, formats: formats) } }
         if awaitsMessage, try await late.isConcealing(in: conversation.id) || isSuspect {
             inputs["message"] = Masking.placeholder
@@ -101,6 +101,16 @@ package struct FlowChannel: Sendable {
         let id = try await store.insert(progress, of: program, on: conversation)
         if !awaitsMessage, !isOnCall { services.hub.publish(RunJob.dueSignal) }
         return id
+    }
+
+    /// Whether a run takes sensitive answers: it has asked for one, or talks through a bot.
+    package static func awaitsSecret(in conversation: String, _ database: some SQLExecutor) async throws -> Bool {
+        try await !database.query(
+            """
+            SELECT FROM flow_runs JOIN flow_run_states USING (id)
+            WHERE conversation = \(conversation) AND (is_concealing OR masks IS NOT NULL)
+            """
+        ).isEmpty
     }
 
     /// Starts or continues a call's run, and returns when the conversation has left self-service.

@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import TandemSDK
 
 /// Erases and exports runs. An erased run keeps its path and counts, without the link to its conversation.
 struct RunData: PersonalData {
@@ -14,6 +15,21 @@ struct RunData: PersonalData {
         try await transaction.query(
             "UPDATE flow_run_steps SET detail = NULL WHERE detail IS NOT NULL AND run IN (\(sql: runs))")
         try await transaction.query("UPDATE flow_runs SET conversation = NULL, error = NULL WHERE id IN (\(sql: runs))")
+    }
+
+    /// A running flow keeps its variables, which are encrypted, until it ends.
+    func redact(_ redactions: [Redaction], of conversation: String, in transaction: Transaction) async throws {
+        guard let time = redactions.lastTextChange else { return }
+        try await transaction.query(
+            """
+            UPDATE flow_run_inputs SET shown = NULL, sealed = NULL
+            WHERE conversation = \(conversation) AND number = ANY(\(redactions.textNumbers.map { "\($0)" })::bigint[])
+            """)
+        try await transaction.query(
+            """
+            UPDATE flow_run_steps SET detail = NULL WHERE detail IS NOT NULL
+                AND run IN (SELECT id FROM flow_runs WHERE conversation = \(conversation) AND started_at <= \(time))
+            """)
     }
 
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {

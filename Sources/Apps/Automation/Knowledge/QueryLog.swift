@@ -1,6 +1,8 @@
 import AppCore
 import Database
+import Foundation
 import TextAnalysis
+import TandemSDK
 
 /// Records searches for the optimizer's report. An erased query still counts, without its text.
 package struct QueryLog: PersonalData {
@@ -89,6 +91,15 @@ package struct QueryLog: PersonalData {
             """
             UPDATE knowledge_queries SET conversation = NULL, cause = NULL, text = NULL, key = NULL
             WHERE conversation = ANY(\(conversations))
+            """)
+    }
+
+    package func redact(_ redactions: [Redaction], of conversation: String, in transaction: Transaction) async throws {
+        guard let time = redactions.lastTextChange else { return }
+        try await transaction.query(
+            """
+            UPDATE knowledge_queries SET text = NULL, key = NULL
+            WHERE conversation = \(conversation) AND started_at <= \(time + Redactions.settlingTime)
             """)
     }
 

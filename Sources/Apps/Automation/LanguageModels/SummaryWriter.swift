@@ -29,9 +29,9 @@ package struct SummaryWriter: Sendable {
     package init(_ messages: [Message], responder: String, name: String) {
         let all = messages.filter { $0.from == "customer" || $0.from == responder }
         let half = Self.lineLimit / 2
-        lines = (all.prefix(half) + all.dropFirst(half).suffix(half)).map {
-            let text = Words.cleaned(Masking.masked($0.text), limit: Self.lineLength)
-            return Summary.Line(isCustomer: $0.from == "customer", text: text)
+        let kept = (all.prefix(half) + all.dropFirst(half).suffix(half)).filter { $0.redacted != true }
+        lines = zip(kept, Masking.masked(dialogue: kept.map { ($0.from, $0.text) })).map { message, text in
+            Summary.Line(isCustomer: message.from == "customer", text: Words.cleaned(text, limit: Self.lineLength))
         }
         self.responder = name
     }

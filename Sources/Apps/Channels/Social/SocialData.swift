@@ -2,6 +2,7 @@ import AppCore
 import Channels
 import Database
 import Foundation
+import TandemSDK
 
 /// Erases and exports a customer's subscriptions and all of their posts, also those that reached no agent.
 struct SocialData: AddressKeyedData, ConversationAddressData {
@@ -52,6 +53,17 @@ struct SocialData: AddressKeyedData, ConversationAddressData {
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
         try await transaction.lock(Self.lock)
         try await expire(conversations, in: transaction)
+    }
+
+    func redact(_ redactions: [Redaction], of conversation: String, in transaction: Transaction) async throws {
+        for (own, platform) in try await socialConversations(among: [conversation], in: transaction) {
+            let references = try await own.references(of: redactions.textNumbers, in: transaction)
+            try await transaction.query(
+                """
+                UPDATE social_posts SET content = content || jsonb_build_object('text', \(Redaction.placeholder)::text)
+                WHERE author_key = \(platform.authorKey(own.thread.address)) AND content->>'reference' = ANY(\(references))
+                """)
+        }
     }
 
     func storedIdentifiers(in transaction: Transaction) -> SQL {

@@ -16,6 +16,7 @@ package struct SocialIntake: Sendable {
         let now = context.services.now
         var post = received
         post.time = min(post.time, now)
+        if post.message.visibility == .public { post.message = try await post.message.masked(context.services) }
         if let thread = try await continuedThread(of: post) {
             post.message.threadKey = thread
             post.isAddressed = true

@@ -20,6 +20,7 @@ struct Chat: Sendable {
         conversation: String? = nil,
         in transaction: Transaction
     ) async throws -> Int {
+        let text = try await services.masked(text)
         let number: Int = try await transaction.query(
             """
             WITH chat AS (UPDATE team_chats SET last_message = last_message + 1, updated = \(services.now)

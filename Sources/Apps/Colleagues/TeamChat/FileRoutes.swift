@@ -39,6 +39,7 @@ struct FileRoutes: Sendable {
             id: Signer.randomID(), name: name,
             contentType: try FileType.of(name: name, content: content).contentType,
             size: content.count)
+        try await VirusScanner.admit(content, call.services)
         try await files.store(file, content: content, by: member)
         return file
     }

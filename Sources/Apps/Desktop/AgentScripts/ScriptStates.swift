@@ -17,6 +17,7 @@ struct ScriptStates: PersonalData {
             try await ErasedConversations.refuse(conversation, in: transaction)
             var state = try await read(conversation, in: transaction)
             try change(&state)
+            state.fields = try await services.masked(state.fields) { $0.fields($1) }
             let json = try state.jsonText()
             try await transaction.query(
                 """

@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import TandemSDK
 import MessageStore
 
 /// Suggestions, summaries and predicted wrap-up codes for agents.
@@ -65,14 +66,15 @@ package enum Assist: Feature {
         );
         CREATE INDEX assist_examples_by_conversation ON assist_examples (conversation);
         CREATE INDEX assist_examples_by_queue ON assist_examples (queue, id);
-        """
+        """,
+        "ALTER TABLE assist_summaries ADD COLUMN redacted_at timestamptz;",
     ]
 
     package static func declare(in declarations: inout Registry.Declarations) {
         declarations.provide((any ConversationTextSource.Type).self, by: Self.self)
     }
 
-    package static func personalData(_ services: Services) -> (any PersonalData)? { AssistData() }
+    package static func personalData(_ services: Services) -> (any PersonalData)? { AssistData(services: services) }
 
     package static func install(in registry: inout Registry, _ services: Services) {
         let sources = AssistSources(services)
@@ -80,7 +82,7 @@ package enum Assist: Feature {
         registry.add(sources.copilots)
         registry.routes += SuggestionRoutes(sources: sources).routes + SummaryRoutes(sources: sources).routes
         registry.routes += CopilotReports(sources: sources).routes
-        registry.jobs += history.jobs
+        registry.jobs += history.jobs + [SummaryRedaction(services: services).job]
         registry.feedConsumers.append(history)
     }
 }
@@ -92,6 +94,8 @@ extension Permission {
 
 /// Erases and exports. Erased suggestions and summaries still count, without their texts.
 struct AssistData: PersonalData {
+    let services: Services
+
     func conversations(after cursor: String, limit: Int) -> SQL {
         let tables: [SQL] = ["reopenings", "segments", "suggestions", "summaries", "examples"].map {
             """
@@ -114,6 +118,10 @@ struct AssistData: PersonalData {
             UPDATE assist_summaries SET conversation = NULL, segment = NULL, text = '', reason = '',
                 resolution = '' \(sql: selected)
             """)
+    }
+
+    func redact(_ redactions: [Redaction], of conversation: String, in transaction: Transaction) async throws {
+        try await SummaryRedaction(services: services).apply(redactions, of: conversation, in: transaction)
     }
 
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {

@@ -24,6 +24,7 @@ struct CustomerNoteStore: PersonalData {
             guard
                 try await !services.cluster.client(forChannel: "customer-notes").customerRecords([customer.id]).isEmpty
             else { throw Problem.conflict("This customer was erased. Nothing can be added.") }
+            let text = try await services.masked(text)
             let rows = try await transaction.query(
                 """
                 INSERT INTO customer_notes (customer, divisions, author, author_name, client_id, text, time)

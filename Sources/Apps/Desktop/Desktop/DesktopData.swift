@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import TandemSDK
 
 /// Erases and exports internal notes and shares.
 struct DesktopData: PersonalData {
@@ -15,6 +16,14 @@ struct DesktopData: PersonalData {
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
         try await transaction.query("DELETE FROM notes WHERE conversation = ANY(\(conversations))")
         try await transaction.query("DELETE FROM conversation_shares WHERE conversation = ANY(\(conversations))")
+    }
+
+    func redact(_ redactions: [Redaction], of conversation: String, in transaction: Transaction) async throws {
+        try await transaction.query(
+            """
+            UPDATE notes SET text = \(Redaction.placeholder), mentions = NULL
+            WHERE conversation = \(conversation) AND id::text = ANY(\(redactions.records(of: "note")))
+            """)
     }
 
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {

@@ -12,7 +12,9 @@ extension Attachments {
     package func recover(
         _ attachment: Attachment, in conversation: String, from copy: String? = nil
     ) async throws -> Recovery {
-        guard let id = Self.fileID(of: attachment), try await files([id], in: conversation).isEmpty else {
+        guard attachment.redacted != true, let id = Self.fileID(of: attachment),
+            try await files([id], in: conversation).isEmpty
+        else {
             return .intact
         }
         guard try await ReplacedFiles(services).isFree(id) else {

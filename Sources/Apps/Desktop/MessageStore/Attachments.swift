@@ -65,10 +65,11 @@ package struct Attachments: Sendable {
         let name = FileType.safeName(call.query["name"] ?? "")
         let content = try await call.bytes(limit: Self.sizeLimit)
         let type = try FileType.of(name: name, content: content, allowing: groups).contentType
+        try await VirusScanner.admit(content, services)
         return try await store(content, name: name, type: type, owner: owner, lifetime: Self.unusedLifetime)
     }
 
-    /// Stores a file whose name and type the caller has checked.
+    /// Stores a file whose name and type the caller has checked. The caller must scan it before it is linked.
     /// - Parameter lifetime: the file is deleted after this long, unless a conversation uses it.
     package func store(
         _ content: [UInt8], name: String, type: String, owner: String, lifetime: TimeInterval
@@ -129,6 +130,14 @@ package struct Attachments: Sendable {
                 ON CONFLICT DO NOTHING
                 """)
         }
+    }
+
+    /// Takes these files from a conversation, and deletes them unless another one has them too.
+    package func remove(_ ids: [String], from conversation: String, in transaction: Transaction) async throws {
+        guard !ids.isEmpty else { return }
+        let unlinked = try await transaction.query(
+            "DELETE FROM conversation_files WHERE conversation = \(conversation) AND file = ANY(\(ids)) RETURNING file")
+        try await deleteUnused(ids: unlinked.map { try $0.get("file") }, in: transaction)
     }
 
     /// Deletes the files with these ids or owners that no conversation uses. The contents go before the commit, so that

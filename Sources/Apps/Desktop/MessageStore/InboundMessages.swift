@@ -129,6 +129,18 @@ package struct InboundMessages: Sendable {
         try await transaction.query("DELETE FROM inbound_messages WHERE channel = \(channel) AND thread = \(thread)")
     }
 
+    /// Returns the senders' ids of these messages.
+    package static func outsideIDs(
+        of numbers: [Int], in conversation: String, _ database: some SQLExecutor
+    ) async throws -> [String] {
+        try await database.query(
+            """
+            SELECT outside_id FROM inbound_messages
+            WHERE conversation = \(conversation) AND number = ANY(\(numbers.map { "\($0)" })::bigint[])
+            """
+        ).map { try $0.get("outside_id") }
+    }
+
     /// Posts under the first key that is not refused. The cluster repeats a key's refusal after a thread has reopened.
     static func withKeys(
         row: String, attempts: ClosedRange<Int>, post: (String) async throws -> Message

@@ -75,5 +75,6 @@ package enum MessageStore: Feature {
 
     package static func install(in registry: inout Registry, _ services: Services) {
         registry.jobs += [Attachments(services).discardJob, Redactions(services).job]
+        if let scanner = VirusScanner(services) { services.health.register(scanner.healthCheck) }
     }
 }

@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import TandemSDK
 
 /// Erases and exports attachments, read marks, transcripts of calls and the records of inbound messages.
 struct MessagingData: PersonalData {
@@ -24,6 +25,15 @@ struct MessagingData: PersonalData {
         try await transaction.query("DELETE FROM inbound_messages WHERE conversation = ANY(\(conversations))")
         try await transaction.query("DELETE FROM spoken_messages WHERE conversation = ANY(\(conversations))")
         try await transaction.query("DELETE FROM read_marks WHERE conversation = ANY(\(conversations))")
+    }
+
+    func redact(_ redactions: [Redaction], of conversation: String, in transaction: Transaction) async throws {
+        try await SpokenMessages(attachments.services).redact(redactions, of: conversation, in: transaction)
+        guard let first = redactions.compactMap(\.message).min() else { return }
+        let messages = try await attachments.services.cluster.client(forChannel: "redaction")
+            .ifPresent { try await $0.messages(in: conversation, after: first - 1, limit: .max) }
+        let files = (messages ?? []).flatMap(\.attachments).filter { $0.redacted == true }
+        try await attachments.remove(files.compactMap(Attachments.fileID), from: conversation, in: transaction)
     }
 
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {

@@ -29,16 +29,29 @@ package struct SpokenMessages: Sendable {
         services.hub.publish(ConversationSignal.spoken.on(conversation))
     }
 
+    func redact(_ redactions: [Redaction], of conversation: String, in transaction: Transaction) async throws {
+        let numbers = redactions.records(of: [Redaction].spoken)
+        guard !numbers.isEmpty else { return }
+        try await transaction.query(
+            """
+            UPDATE spoken_messages SET text = \(Redaction.placeholder)
+            WHERE conversation = \(conversation) AND number::text = ANY(\(numbers))
+            """)
+    }
+
     package func delete(of conversation: String, in transaction: Transaction) async throws {
         try await transaction.query("DELETE FROM spoken_messages WHERE conversation = \(conversation)")
     }
 
-    package func messages(in conversation: String, after number: Int = 0) async throws -> [Message] {
-        try await services.database.query(
+    package func messages(
+        in conversation: String, after number: Int = 0, using database: (any SQLExecutor)? = nil
+    ) async throws -> [Message] {
+        try await (database ?? services.database).query(
             """
             SELECT json_build_object(
                 'number', number, 'time', time, 'from', CASE WHEN agent IS NULL THEN 'customer' ELSE 'agent' END,
-                'agent', agent, 'text', text, 'attachments', '[]'::json) AS message
+                'agent', agent, 'text', text, 'attachments', '[]'::json,
+                'redacted', CASE WHEN text = \(Redaction.placeholder) THEN true END) AS message
             FROM spoken_messages WHERE conversation = \(conversation) AND number > \(number) ORDER BY number
             """
         ).map { try $0.json("message") }

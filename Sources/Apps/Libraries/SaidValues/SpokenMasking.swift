@@ -7,6 +7,8 @@ package struct SpokenMasking: Sendable {
     private static let longestNumber = 6
 
     private var endedWithDigit = false
+    /// The last masked utterances, newest first.
+    private var earlier: [String] = []
 
     package init() {}
 
@@ -25,18 +27,29 @@ package struct SpokenMasking: Sendable {
         return hiding(cards.map(\.range) + codes.map(\.range), in: text)
     }
 
-    /// Besides long numbers, this masks a number that continues one of the previous utterance.
+    /// Besides long numbers, this masks a number that continues one of the previous utterance, and a
+    /// security code that follows one.
     package mutating func masked(_ utterance: String) -> String {
         let text = Utterance(Masking.masked(utterance), language: .english)
         let runs = text.scan { text.digitRun(at: $0, marks: ",.-") }
         let first = text.tokens.indices.first { text.kind($0) != .mark && !text.isMasked($0) }
         let hidden = runs.filter {
             $0.groups.joined().count > Self.longestNumber || (endedWithDigit && $0.start == first)
+                || isCode($0.groups, at: $0.range, in: text)
         }
         if let last = text.tokens.lastIndex(where: { $0.kind != .mark }) {
             endedWithDigit = runs.last?.end == last + 1 || text.isMasked(last)
         }
-        return Self.hiding(hidden.map(\.range), in: text)
+        let masked = Self.hiding(hidden.map(\.range), in: text)
+        earlier = [masked] + earlier.prefix(2)
+        return masked
+    }
+
+    /// Puts the digits after the words that introduce them, because they may have been said as words.
+    private func isCode(_ groups: [String], at tokens: Range<Int>, in text: Utterance) -> Bool {
+        let digits = groups.joined()
+        let written = String(text.characters[..<text.characterRange(tokens).lowerBound]) + digits
+        return !Masking.masked(written, after: earlier).hasSuffix(digits)
     }
 
     private static func hiding(_ tokens: [Range<Int>], in text: Utterance) -> String {

@@ -22,7 +22,8 @@ struct RequestStore {
     /// Stores the request before the cluster has it, with a job that completes the creation after a crash.
     /// Returns false if its external id is taken.
     func add(_ request: RoutingRequest, submission: JSONValue) async throws -> Bool {
-        try await link.services.database.transaction { transaction in
+        let submission = try await link.services.masked(submission) { $0.request($1) }
+        return try await link.services.database.transaction { transaction in
             let keys: [String] = try await transaction.query(
                 """
                 INSERT INTO case_requests (system, external_id, submission, request)

@@ -74,10 +74,17 @@ struct VisitorDetails: APIModel {
     var email: String?
     let page: String?
     let timeZone: String?
-    let attributes: [String: String]?
+    var attributes: [String: String]?
     let visit: String?
     /// Never stored.
     var identity: String?
+
+    func masked(_ services: Services) async throws -> VisitorDetails {
+        var details = self
+        details.name = try await services.masked(name) { mask, name in name.map { mask.text($0) } }
+        details.attributes = try await services.masked(attributes) { mask, fields in fields.map(mask.fields) }
+        return details
+    }
 
     func vouched(by identity: SignedIdentity) -> VisitorDetails {
         var details = self

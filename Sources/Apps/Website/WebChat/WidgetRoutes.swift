@@ -69,8 +69,9 @@ struct WidgetRoutes: Sendable {
     }
 
     @Sendable private func start(
-        _ call: Call, _ deployment: WebDeployment, _ details: VisitorDetails
+        _ call: Call, _ deployment: WebDeployment, _ given: VisitorDetails
     ) async throws -> WidgetSession {
+        let details = try await given.masked(call.services)
         let identity = try details.identity.map { try verify($0, deployment, call) }
         let topics = deployment.topics.map(\.id)
         guard details.topic.map(topics.contains) ?? (topics.count == 1 || details.visit != nil) else {

@@ -1,6 +1,8 @@
 import AppCore
 import Database
+import MessageStore
 import Recordings
+import TandemSDK
 
 /// Erases and exports interactions with their transcripts, evaluations, surveys and screen recordings.
 struct QualityData: PersonalData {
@@ -18,6 +20,26 @@ struct QualityData: PersonalData {
             try await services.store(for: .exports).delete(key)
         }
         try await delete(conversations, in: transaction)
+    }
+
+    /// Keeps only the lines of recordings. The job then adds the messages again, and repeats the export.
+    func redact(_ redactions: [Redaction], of conversation: String, in transaction: Transaction) async throws {
+        guard redactions.lastTextChange != nil else { return }
+        let interactions = InteractionStore(services, in: transaction)
+        let transcripts = TranscriptStore(services, in: transaction)
+        let live = try await SpokenMessages(services).messages(in: conversation, using: transaction)
+        for interaction in try await interactions.undeleted(of: [conversation]) {
+            var transcript = try await transcripts.read(interaction.id)
+            guard !transcript.lines.isEmpty else { continue }
+            transcript.lines.removeAll { $0.recording == nil }
+            transcript.hideRecorded(redactedIn: live)
+            let entry = SearchEntry(transcript.lines, interaction: interaction.id)
+            try await transcripts.save(transcript, entry, of: interaction.id)
+        }
+        for key in try await interactions.exportKeys(of: [conversation]) where key.hasSuffix(".json") {
+            try await services.store(for: .exports).delete(key)
+        }
+        try await interactions.revise(conversation: conversation)
     }
 
     /// Exports outlast the conversation, except in the database, where nothing could reach them any more.

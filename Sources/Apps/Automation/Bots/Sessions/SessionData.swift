@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import TandemSDK
 
 /// Erases and exports sessions. An erased session still counts, with its intents but without texts and slots.
 struct SessionData: PersonalData {
@@ -8,12 +9,26 @@ struct SessionData: PersonalData {
     }
 
     func erase(_ conversations: [String], in transaction: Transaction) async throws {
+        try await removeTexts(where: "conversation = ANY(\(conversations))", in: transaction)
+        try await transaction.query(
+            """
+            UPDATE bot_sessions SET conversation = NULL, ending = coalesce(ending, 'abandoned')
+            WHERE conversation = ANY(\(conversations))
+            """)
+    }
+
+    func redact(_ redactions: [Redaction], of conversation: String, in transaction: Transaction) async throws {
+        guard let time = redactions.lastTextChange else { return }
+        try await removeTexts(where: "conversation = \(conversation) AND started_at <= \(time)", in: transaction)
+    }
+
+    private func removeTexts(where condition: SQL, in transaction: Transaction) async throws {
         let sessions = try await transaction.query(
             """
-            UPDATE bot_sessions SET conversation = NULL, summary = NULL, ending = coalesce(ending, 'abandoned'),
+            UPDATE bot_sessions SET summary = NULL,
                 tasks = (SELECT coalesce(json_agg(task::jsonb || '{"slots": {}}'), '[]')
                 FROM json_array_elements(tasks) task)
-            WHERE conversation = ANY(\(conversations)) RETURNING id
+            WHERE \(sql: condition) RETURNING id
             """)
         let ids: [String] = try sessions.map { try $0.get("id") }
         try await transaction.query("UPDATE bot_turns SET unmatched = NULL WHERE session = ANY(\(ids)::bigint[])")

@@ -32,6 +32,8 @@ package struct IncomingMessage: Codable, Sendable {
     package var files: [IncomingFile] = []
     /// Stored files that belong to the conversation without being listed, such as a mail's original.
     package var unlistedFiles: [String] = []
+    /// True once its files have passed the virus scanner.
+    package var isScanned: Bool?
     /// The payload of the button that the customer selected. The button's label then replaces `text`.
     package var choice: String?
     /// False if a machine wrote it, so that no flow or automatic response answers.

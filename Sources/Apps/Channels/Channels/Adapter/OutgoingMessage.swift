@@ -60,7 +60,7 @@ package struct ReplyOptions: APIModel {
         ]
         package let name: String
         package let language: String
-        package let parameters: [String: String]
+        package var parameters: [String: String]
     }
 
     package struct MailOptions: APIModel {
@@ -81,7 +81,7 @@ package struct ReplyOptions: APIModel {
         package let to: [String]?
         package let cc: [String]?
         package let bcc: [String]?
-        package let subject: String?
+        package var subject: String?
         package var html: String?
     }
 
@@ -95,4 +95,15 @@ package struct ReplyOptions: APIModel {
     package var inReplyTo: Int?
     package var template: TemplateChoice?
     package var mail: MailOptions?
+
+    /// Returns the options with their card numbers masked, if the installation masks them.
+    package func masked(_ services: Services) async throws -> ReplyOptions {
+        var options = self
+        if let parameters = template?.parameters {
+            options.template?.parameters = try await services.masked(parameters) { $0.fields($1) }
+        }
+        if let subject = mail?.subject { options.mail?.subject = try await services.masked(subject) }
+        if let html = mail?.html { options.mail?.html = try await services.masked(html) { $0.html($1) } }
+        return options
+    }
 }

@@ -1,6 +1,7 @@
 import AppCore
 import ConsentReplies
 import Database
+import FlowRuns
 import Foundation
 import JSONDocuments
 import MessageStore
@@ -40,7 +41,8 @@ struct Inbox {
         try await (Trace.current ?? Trace()).run { try await store(received, in: transaction) }
     }
 
-    private func store(_ received: IncomingMessage, in transaction: Transaction) async throws -> Bool {
+    private func store(_ unmasked: IncomingMessage, in transaction: Transaction) async throws -> Bool {
+        let received = try await unmasked.masked(services)
         var message = received
         message.text = received.text.storable(Self.textLimit)
         message.subject = received.subject?.storable(500)
@@ -53,6 +55,12 @@ struct Inbox {
         let sentAt = services.now + min(0, message.sentAt?.timeIntervalSinceNow ?? 0)
         let consent = try await ConsentResponder(message, sentAt: sentAt, in: thread, context, transaction)
         if consent?.meaning == .optOut { message.allowsAutomaticResponse = false }
+        // A flow may have asked for the card. It gets the answer encrypted, and the cluster masks the transcript.
+        if unmasked.text != received.text, let conversation = thread.conversation,
+            try await FlowChannel.awaitsSecret(in: conversation, transaction)
+        {
+            message.text = unmasked.text.storable(Self.textLimit)
+        }
         let details = Self.details(of: received)
         let hasContent = message.text.nonBlank != nil || !message.files.isEmpty || message.choice != nil
         let content = consent?.consumesMessage != true && hasContent ? try sealed(message) : nil

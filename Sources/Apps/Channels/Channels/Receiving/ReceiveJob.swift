@@ -9,6 +9,8 @@ import TandemSDK
 struct ReceiveJob: ChannelJob {
     static let name = "channels.receive"
     static let slots = 8
+    /// A post's key starts with this many characters of its row's `external_id`.
+    static let digestLength = 40
     private static let batchSize = 10
     /// A message goes on without a file that cannot be fetched for this long.
     private static let downloadPeriod: TimeInterval = 120
@@ -28,9 +30,17 @@ struct ReceiveJob: ChannelJob {
         do {
             for entry in entries {
                 current = try await Trace(id: entry.traceId).run {
-                    try await route(withFiles(entry, context), in: thread, after: current, context)
+                    let ready = try await Inbox(context: context).scanned(withFiles(entry, context))
+                    return try await route(ready, in: thread, after: current, context)
                 }
             }
+        } catch let failure as VirusScanner.Unavailable {
+            services.failures.report("a file cannot be scanned", failure)
+            // Providers' links expire, so the later messages' files are fetched now.
+            for entry in try await Inbox(context: context).entries(of: thread, limit: Self.batchSize) {
+                _ = try? await withFiles(entry, context)
+            }
+            return .again(at: services.now + 5)
         } catch is ChannelFailure {
             return .again(at: services.now + 5)
         } catch let error as TandemError where error.status != nil {
@@ -62,9 +72,8 @@ struct ReceiveJob: ChannelJob {
                 entry.message.files[index] = .stored(try await context.store(content, name: name, contentType: type))
             } catch let failure as ChannelFailure {
                 if case .unavailable = failure, services.now < entry.time + Self.downloadPeriod { throw failure }
-                entry.message.files.remove(at: index)
                 let note = "[The file \(name.storable(200)) could not be fetched. \("\(failure)".storable(200))]"
-                entry.message.text += entry.message.text.isEmpty ? note : "\n\(note)"
+                entry.message.removeFile(at: index, note: note)
             }
             try await Inbox(context: context).save(entry)
         }
@@ -101,7 +110,7 @@ struct ReceiveJob: ChannelJob {
         let flows = try await flowChannel(for: entry, in: thread, secrets, context)
         let files = message.unlistedFiles + posts.flatMap(\.attachments).compactMap(Attachments.fileID)
         for (index, post) in posts.enumerated() {
-            let key = "\(message.externalId.digest.prefix(40))-\(index)"
+            let key = "\(message.externalId.digest.prefix(Self.digestLength))-\(index)"
             var delivery = InboundMessages.Delivery(
                 current: current, refusalAfterEnd: nil,
                 open: {

@@ -1,4 +1,5 @@
 import AppCore
+import CardNumbers
 import Database
 import Foundation
 import MessageStore
@@ -48,19 +49,21 @@ struct LostMessages {
 
     /// The payload of a masked message. It is keyed, because a short secret could be guessed from a plain digest.
     func payload(masking text: String, from address: String) throws -> String {
-        Self.maskedPrefix + (try services.signer.sign([address, text], for: "masked message").digest.prefix(24))
+        Self.maskedPrefix
+            + (try services.signer.sign([address, CardMask().text(text)], for: "masked message").digest.prefix(24))
     }
 
     private static func mark(text: String, files: [Attachment], from address: String) -> String {
-        String(([address, text] + files.map(\.name)).joined(separator: "\n").digest.prefix(24))
+        String(([address, CardMask().text(text)] + files.map(\.name)).joined(separator: "\n").digest.prefix(24))
     }
 
+    /// Leaves out the subject, which has an attribute of its own that a redaction can reach.
     static func opening(
         row: Int, _ message: IncomingMessage, _ services: Services
     ) async throws -> ThreadRecord.Opening? {
         let known = message.connectedAt == nil ? mark(of: message) : ""
         return try await services.database.query(
-            "SELECT \(known)::text AS mark, reference, is_public, details FROM channel_incoming WHERE id = \(row)"
+            "SELECT \(known)::text AS mark, reference, is_public, details - 'subject' AS details FROM channel_incoming WHERE id = \(row)"
         ).first?.decode(ThreadRecord.Opening.self)
     }
 

@@ -1,4 +1,5 @@
 import AppCore
+import CardNumbers
 import Database
 import Foundation
 import TandemSDK
@@ -56,8 +57,9 @@ struct ReplyLog {
             WHERE conversation = \(conversation) AND agent = \(agent) AND client_id = (
                 SELECT client_id FROM channel_replies
                 WHERE conversation = \(conversation) AND agent = \(agent)
-                  AND fingerprint = \(Self.fingerprint(message.text, message.attachments))
                   AND (number = \(message.number) OR (number IS NULL AND time > \(message.time - Self.postingTime)))
+                  AND fingerprint IN (\(Self.fingerprint(message.text, message.attachments)),
+                    \(Self.plainFingerprint(message.text, message.attachments)))
                 ORDER BY number NULLS LAST, abs(extract(epoch FROM time - \(message.time)::timestamptz)) LIMIT 1)
             RETURNING options
             """
@@ -81,7 +83,13 @@ struct ReplyLog {
         "conversation = \(conversation) AND agent = \(agent) AND client_id = \(clientId)"
     }
 
+    /// It is the same before and after the cluster has masked the text.
     private static func fingerprint(_ text: String, _ attachments: [Attachment]) -> String {
+        plainFingerprint(CardMask().text(text, beside: .card), attachments)
+    }
+
+    /// The form that release 5f47f1c stored.
+    private static func plainFingerprint(_ text: String, _ attachments: [Attachment]) -> String {
         ([text] + attachments.map(\.url)).joined(separator: "\n").digest
     }
 }

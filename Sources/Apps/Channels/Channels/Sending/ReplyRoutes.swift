@@ -87,7 +87,7 @@ struct ReplyRoutes: Sendable {
             throw Problem.invalid("/options/mail", "is only for email")
         }
         var text = try await self.text(of: reply, context)
-        var options = reply.options
+        var options = try await reply.options.masked(call.services)
         try await context.account.prepare(&text, &options, context)
         var message = OutgoingMessage(
             id: UUID().uuidString, to: thread.address, threadKey: thread.key, text: text, time: call.services.now,

@@ -64,6 +64,9 @@ struct SendJob: ChannelJob {
             if let delivery = posted.delivery, delivery.state != "pending" {
                 return try await finish(pending, failure: delivery.reason)
             }
+            if posted.redacted == true || posted.attachments.contains(where: { $0.redacted == true }) {
+                throw ChannelFailure.rejected("It was redacted before it was sent.")
+            }
             if let reason = try await LostReply.refusal(of: posted, in: id, context) {
                 throw ChannelFailure.rejected(reason)
             }

@@ -13,8 +13,8 @@ struct ArrivedMail: Sendable {
     fileprivate static let fileLimit = 99
     private static let plausibleAge: TimeInterval = 365 * 86_400
 
-    let original: [UInt8]
-    let parsed: ParsedMail
+    var original: [UInt8]
+    var parsed: ParsedMail
     /// Recognizes a repeated delivery.
     let key: String
     /// Explains to the agent why content is missing.

@@ -1,4 +1,5 @@
 import AppCore
+import CardNumbers
 import Channels
 import Database
 import MailFormat
@@ -29,11 +30,18 @@ struct MailIntake: Sendable {
         try await folder.add(mail, reason, mailbox: id, division: mailbox.division, about: party)
     }
 
-    func route(_ mail: ArrivedMail, to mailbox: Mailbox, id: String, isReleased: Bool = false) async throws {
+    func route(_ arrived: ArrivedMail, to mailbox: Mailbox, id: String, isReleased: Bool = false) async throws {
         let context = ChannelContext(mailbox, id: id, services)
-        guard try await !context.hasReceived(mail.key) else { return }
+        guard try await !context.hasReceived(arrived.key) else { return }
+        let thread = try await context.threadKey(referredToBy: arrived.parsed.references.reversed())
+        var neighbour = CardMask.Neighbour.nothing
+        if let thread, CardMask().dependsOnEarlier(arrived.parsed.newText) {
+            // If the cluster cannot say, the mail must still be accepted.
+            neighbour = (try? await context.cardNeighbour(inThread: thread)) ?? .nearby
+        }
+        let mail = try await arrived.masked(services, beside: neighbour).scanned(services)
         var message = mail.message(to: mailbox)
-        let thread = try await context.threadKey(referredToBy: mail.parsed.references.reversed())
+        message.isScanned = VirusScanner(services) != nil
         message.threadKey = thread ?? mail.key
         // An automatic response goes to the thread's customer, and can repeat the subject and text of this mail.
         if let thread, let customer = try await customer(ofThread: thread, context), customer != message.from {

@@ -86,7 +86,7 @@ struct ComposerRoutes: Sendable {
         _ call: Call, _ reader: ConversationReader, _ draft: NewMailDraft
     ) async throws -> NoContent {
         try await ComposerStore(database: call.services.database).save(
-            draft, of: reader.user.id, in: reader.conversation)
+            draft.masked(call.services), of: reader.user.id, in: reader.conversation)
         return NoContent()
     }
 }

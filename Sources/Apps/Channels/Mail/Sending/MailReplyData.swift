@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import TandemSDK
 
 /// Erases and exports drafts, and the headings, recipients and reviews of sent mail. They expire with their conversation.
 struct MailReplyData: PersonalData {
@@ -22,6 +23,27 @@ struct MailReplyData: PersonalData {
         for division in divisions {
             try await ReviewQueue(services: services).updateAlert(of: division, in: transaction)
         }
+    }
+
+    func redact(_ redactions: [Redaction], of conversation: String, in transaction: Transaction) async throws {
+        func isAmong(_ numbers: [Int]) -> SQL {
+            "conversation = \(conversation) AND number = ANY(\(numbers.map { "\($0)" })::bigint[])"
+        }
+        let texts = redactions.textNumbers
+        try await transaction.query(
+            """
+            UPDATE mail_reviews SET files = '[]',
+                text = CASE WHEN \(sql: isAmong(texts)) THEN \(Redaction.placeholder) ELSE text END
+            FROM mail_outgoing
+            WHERE mail_outgoing.id = mail_reviews.id AND \(sql: isAmong(redactions.compactMap(\.message)))
+            """)
+        // An answer repeats the subject of its mail.
+        try await transaction.query(
+            """
+            UPDATE mail_outgoing SET mail = jsonb_set(mail, '{heading,subject}', to_jsonb(\(Redaction.placeholder)::text))
+            WHERE (\(sql: isAmong(texts)))
+                OR (conversation = \(conversation) AND mail->>'inReplyTo' = ANY(\(texts.map { "\($0)" })))
+            """)
     }
 
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {

@@ -11,4 +11,8 @@ struct NewMailDraft: APIModel {
     let text: String
     let options: ReplyOptions
     let files: [String]
+
+    func masked(_ services: Services) async throws -> NewMailDraft {
+        try await NewMailDraft(text: services.masked(text), options: options.masked(services), files: files)
+    }
 }

@@ -15,6 +15,16 @@ package enum Masking {
         return ranges.isEmpty ? text : hiding(ranges, in: characters)
     }
 
+    /// Masks each message, with the same writer's messages before it.
+    package static func masked(dialogue: [(writer: String, text: String)]) -> [String] {
+        var earlier: [String: [String]] = [:]
+        return dialogue.map { writer, text in
+            let before = earlier[writer] ?? []
+            earlier[writer] = Array(([text] + before).prefix(CardMask.Neighbour.messageLimit))
+            return masked(text, after: before)
+        }
+    }
+
     /// Replaces ranges of characters, which may overlap, by the placeholder.
     package static func hiding(_ ranges: [Range<Int>], in characters: [Character]) -> String {
         var result = ""

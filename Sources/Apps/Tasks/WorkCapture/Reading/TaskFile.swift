@@ -11,7 +11,7 @@ struct TaskFile: Sendable {
         /// Or the position in a JSON list, from 1.
         let line: Int
         /// An object, or the text of a JSON row that is no valid task.
-        let input: JSONValue
+        var input: JSONValue
         var notation = Notation(timeZone: "UTC")
     }
 

@@ -37,9 +37,13 @@ struct TaskStore: Sendable {
             }
         }
         let customerFields = Set(targets.flatMap { $0.1 }).filter { $0.hasPrefix("customer.") }.sorted()
+        let keyColumns = Set(
+            targets.filter { $1.contains { $0 == TaskShape.tag || customerFields.contains($0) } }.map(\.0))
+        let mask = try await services.cardMask()
         let now = services.now
         for start in stride(from: 0, to: file.rows.count, by: Self.rowsPerStatement) {
-            let rows = file.rows[start...].prefix(Self.rowsPerStatement)
+            var rows = file.rows[start...].prefix(Self.rowsPerStatement)
+            for index in rows.indices { rows[index].input = mask.json(rows[index].input, except: keyColumns) }
             let lines: [String] = rows.map { String($0.line) }
             let notations: [String] = try rows.map { try $0.notation.jsonText() }
             let identifiers: [[String]] = customerFields.map { values($0, of: rows) }

@@ -24,6 +24,7 @@ enum DevelopmentFileRoutes {
                 id: Signer.randomID(), name: name,
                 contentType: try FileType.of(name: name, content: content).contentType,
                 size: content.count)
+            try await VirusScanner.admit(content, services)
             try await services.database.transaction { transaction in
                 try await DevelopmentFileStore(services, in: transaction).add(file, owner: user.id)
                 try await services.jobs.schedule(

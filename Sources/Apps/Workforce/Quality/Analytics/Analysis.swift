@@ -51,14 +51,12 @@ struct Analysis {
                 }
             } catch { failure = error }
         }
-        if interaction.isSpoken, transcript.lines.isEmpty {
-            transcript.lines = try await SpokenMessages(services).messages(in: conversation.id).compactMap {
-                line($0, in: conversation, isSpoken: true)
-            }
-        }
-        transcript.lines += try await conversation.messages(
-            from: interaction.startedAt - 0.001, to: interaction.endedAt, stores
-        ).compactMap { line($0, in: conversation, isSpoken: false) }
+        let live = interaction.isSpoken ? try await SpokenMessages(services).messages(in: conversation.id) : []
+        transcript.hideRecorded(redactedIn: live)
+        if transcript.lines.isEmpty { transcript.lines = lines(live, in: conversation, isSpoken: true) }
+        let written = try await conversation.messages(
+            from: interaction.startedAt - 0.001, to: interaction.endedAt, stores)
+        transcript.lines += lines(written, in: conversation, isSpoken: false)
         var size = 0
         transcript.lines = transcript.lines.sorted { $0.time < $1.time }.prefix(Self.lineLimit).prefix {
             size += $0.text.utf8.count
@@ -90,12 +88,18 @@ struct Analysis {
     }
 
     /// A message from an unknown kind of sender is logged and left out.
-    private func line(_ message: Message, in conversation: Conversation, isSpoken: Bool) -> TranscriptLine? {
+    private func lines(_ messages: [Message], in conversation: Conversation, isSpoken: Bool) -> [TranscriptLine] {
+        let texts = Masking.masked(dialogue: messages.map { ($0.from, Words.cleaned($0.text, limit: Self.lineLength)) })
+        return zip(messages, texts).compactMap { line($0, text: $1, in: conversation, isSpoken: isSpoken) }
+    }
+
+    private func line(
+        _ message: Message, text: String, in conversation: Conversation, isSpoken: Bool
+    ) -> TranscriptLine? {
         services.decodeOrReport("message \(message.number) of conversation \(conversation.id)") {
             guard let speaker = TranscriptLine.Speaker(rawValue: message.from) else {
                 throw UnreadableData(reason: "This release does not know its sender.")
             }
-            let text = Masking.masked(Words.cleaned(message.text, limit: Self.lineLength))
             let delay = isSpoken ? Self.livePause + Self.wordSeconds * Double(Words.of(text).count) : 0
             return TranscriptLine(speaker, agent: message.agent, time: message.time - delay, text: text)
         }

@@ -39,8 +39,11 @@ struct FilteredFolder: Sendable {
 
     /// - Parameter party: the address of the person whom the mail is about, if that is not its sender.
     func add(
-        _ mail: ArrivedMail, _ reason: FilterReason, mailbox: String, division: String?, about party: String? = nil
+        _ arrived: ArrivedMail, _ reason: FilterReason, mailbox: String, division: String?, about party: String? = nil
     ) async throws {
+        let mail =
+            try await reason == .unreadable
+            ? arrived.scannedAsWhole(services) : arrived.masked(services).scanned(services)
         let parsed = mail.parsed
         let party = party ?? parsed.customer(at: nil).address
         let isErased = InputsInFlight(services).isErased(party.map { [$0] } ?? [], receivedAt: mail.acceptedAt)

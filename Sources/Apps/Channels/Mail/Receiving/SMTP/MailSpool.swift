@@ -48,11 +48,12 @@ actor MailSpool {
         do {
             let isLarge = envelope.content.count > Self.sizeLimit
             let large = isLarge ? try await ArrivedMail(envelope.content, now: intake.services.now) : nil
+            let small = isLarge ? [] : try await ArrivedMail.masked(envelope.content, intake.services)
             for id in Set(envelope.mailboxes) {
                 if let large {
                     try await store(large, for: id)
                 } else {
-                    let content = Data(envelope.content).base64EncodedString()
+                    let content = Data(small).base64EncodedString()
                     try await add(content, for: id, lane: SpoolJob.lane(of: envelope.sender))
                 }
                 committed.insert(id)

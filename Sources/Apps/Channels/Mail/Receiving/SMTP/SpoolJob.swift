@@ -180,7 +180,7 @@ struct SpoolJob: Sendable {
         Alert(
             key: key, severity: .critical, title: "Accepted mail cannot be stored",
             detail:
-                "It waits in the database, and Tandem keeps trying. Check the file store and the log of tandem-apps.",
+                "It waits in the database, and Tandem keeps trying. Check the file store, the virus scanner and the log.",
             link: "/admin/channels", audience: .permission(.manageChannels, division: nil))
     }
 }

@@ -1,0 +1,66 @@
+import AppCore
+import CardNumbers
+import Database
+import MessageStore
+
+extension IncomingMessage {
+    /// The details that hold people's words.
+    private static let freeDetails = ["subject", "fromName", "parentText"]
+
+    /// Returns the message with its card numbers masked, if the installation masks them.
+    package func masked(_ services: Services) async throws -> IncomingMessage {
+        var fields = details.filter { Self.freeDetails.contains($0.key) }.reduce(into: [:]) {
+            $0[".\($1.key)"] = $1.value
+        }
+        fields["text"] = text
+        fields["subject"] = subject
+        fields["name"] = senderName
+        let masked = try await services.masked(fields) { $0.fields($1) }
+        var message = self
+        message.text = masked["text"] ?? text
+        message.subject = masked["subject"]
+        message.senderName = masked["name"]
+        for name in Self.freeDetails { message.details[name] = masked[".\(name)"] }
+        return message
+    }
+
+    /// Replaces a file by a note for the agent.
+    mutating func removeFile(at index: Int, note: String) {
+        files.remove(at: index)
+        text += text.isEmpty ? note : "\n\(note)"
+    }
+}
+
+extension Inbox {
+    /// Scans an entry's stored files, and replaces the refused ones by notes. No conversation can read them before.
+    /// - Throws: ``VirusScanner/Unavailable``. The entry is then unchanged.
+    func scanned(_ received: Entry) async throws -> Entry {
+        let services = context.services
+        guard received.message.isScanned != true, !received.message.storedFiles.isEmpty,
+            let scanner = VirusScanner(services)
+        else { return received }
+        var entry = received
+        var refused: [String] = []
+        for case (let index, .stored(let file)) in received.message.files.enumerated().reversed() {
+            guard let content = try await services.files.get(file.id),
+                let note = try await scanner.scan(content).note(onFile: file.name)
+            else { continue }
+            entry.message.removeFile(at: index, note: note)
+            refused.append(file.id)
+        }
+        entry.message.isScanned = true
+        try await save(entry)
+        guard !refused.isEmpty else { return entry }
+        try await services.database.transaction { try await Attachments(services).deleteUnused(ids: refused, in: $0) }
+        return entry
+    }
+}
+
+extension ChannelContext {
+    /// Returns what the customer's last messages in a thread say about a card.
+    package func cardNeighbour(inThread key: String) async throws -> CardMask.Neighbour {
+        guard let id = try await conversation(ofThread: key) else { return .nothing }
+        let messages = try await cluster.ifPresent { try await $0.messages(in: id, limit: 12) } ?? []
+        return CardMask.Neighbour(after: messages.reversed().filter { $0.from == "customer" }.map(\.text))
+    }
+}

@@ -1,0 +1,65 @@
+import AppCore
+import CardNumbers
+import Channels
+import MailFormat
+import MessageStore
+import NIOPosix
+
+/// Removes from a mail what must not be stored. The original is rebuilt only if there is something to remove.
+extension ArrivedMail {
+    /// Returns the bytes to spool. Only a mail that seems to have a card number is parsed before its commit.
+    static func masked(_ bytes: [UInt8], _ services: Services) async throws -> [UInt8] {
+        guard try await NIOThreadPool.singleton.runIfActive({ RebuiltMail.mayHaveCard(bytes) }) else { return bytes }
+        return try await ArrivedMail(bytes, now: services.now).masked(services).original
+    }
+
+    func masked(_ services: Services, beside neighbour: CardMask.Neighbour = .nothing) async throws -> ArrivedMail {
+        let masked: [UInt8]? = try await NIOThreadPool.singleton.runIfActive {
+            var rebuilt = RebuiltMail(original, parsed)
+            rebuilt.mask(with: CardMask(), beside: neighbour)
+            return rebuilt.isChanged ? rebuilt.bytes : nil
+        }
+        guard let masked, try await services.cardMask().isEnabled else { return self }
+        return try await ArrivedMail(self, replacedBy: masked)
+    }
+
+    /// Returns the mail without the files that the virus scanner refuses, and with a note on each.
+    /// - Throws: ``VirusScanner/Unavailable``. A mail of only text needs no scanner.
+    func scanned(_ services: Services) async throws -> ArrivedMail {
+        guard let scanner = VirusScanner(services), parsed.isIncomplete || !parsed.attachments.isEmpty else {
+            return self
+        }
+        var rebuilt = RebuiltMail(original, parsed)
+        var notes: [String] = []
+        for (index, part) in parsed.attachments.enumerated() {
+            guard let note = try await scanner.scan(part.content()).note(onFile: part.name) else { continue }
+            rebuilt.removeAttachment(at: index)
+            notes.append(note)
+        }
+        // The original can have more than the parser has read. A rebuilt one has only the scanned files.
+        if notes.isEmpty {
+            let verdict = try await scanner.scan(original)
+            guard verdict != .clean else { return self }
+            if parsed.isIncomplete || verdict != .tooLarge { notes += [verdict.note(onFile: Self.fileName) ?? ""] }
+        }
+        var mail = try await ArrivedMail(self, replacedBy: rebuilt.bytes)
+        if !notes.isEmpty { mail.note = ([note].compactMap(\.self) + notes.prefix(20)).joined(separator: "\n") }
+        return mail
+    }
+
+    /// Returns a mail that must not be parsed, or only the verdict on it if the scanner refuses it.
+    func scannedAsWhole(_ services: Services) async throws -> ArrivedMail {
+        guard let note = try await VirusScanner(services)?.scan(original).note(onFile: Self.fileName) else {
+            return self
+        }
+        var mail = self
+        mail.original = Array(note.utf8)
+        return mail
+    }
+
+    private init(_ mail: ArrivedMail, replacedBy bytes: [UInt8]) async throws {
+        self = mail
+        original = bytes
+        parsed = try await ParsedMail.read(bytes)
+    }
+}
