@@ -1,5 +1,6 @@
 import AppCore
 import FlowRuns
+import MessageStore
 import Reporting
 
 /// Receiving, sending, consent and health for every ``ChannelAccount``.
@@ -139,6 +140,7 @@ package enum Channels: ServiceLineSource {
     package static func declare(in declarations: inout Registry.Declarations) {
         declarations.provide((any RollbackRepair.Type).self, by: Self.self)
         declarations.provide((any ServiceLineSource.Type).self, by: Self.self)
+        declarations.provide((any ConversationTextSource.Type).self, by: Self.self)
     }
 
     package static func serviceLines(of conversations: [String], _ services: Services) async throws -> [String: String]

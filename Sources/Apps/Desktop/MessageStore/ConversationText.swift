@@ -4,7 +4,7 @@ import Database
 /// A feature that stores text of conversations that the search should find.
 package protocol ConversationTextSource: Feature {
     /// Returns a query with the columns `conversation`, `time`, `text` and `kind`, in this order. The kind is
-    /// `customer`, `agent`, `note` or `summary`.
+    /// `customer`, `agent`, `note`, `summary` or `subject`.
     static func texts(of conversations: [String]) -> SQL
 }
 

@@ -42,6 +42,7 @@ struct IndexEntry: Encodable, Sendable {
     private static let textLimit = 200_000
     private static let passageLength = 40_000
     private static let subjectLength = 200
+    private static let subjectLimit = 20
     /// The attributes that channels set for their own use, or that are indexed as something else.
     private static let otherAttributes: Set<String> = [
         "channel", "deployment", "account", "to", "page", "timeZone", "visibility", "visitorName", "subject",
@@ -73,7 +74,7 @@ struct IndexEntry: Encodable, Sendable {
         let all = Self.passages(of: content)
         let newest = Self.newest(of: all) { $0.text }
         let times = [source.endedAt, content.messages.last?.time] + source.segments.map(\.connectedAt)
-        let title = source.attributes["subject"]?.nonBlank.map(Self.stored)
+        let subjects = Self.subjects(of: content)
         conversation = source.id
         sortKey = SortKey.of(source.id, at: times.compactMap(\.self).max() ?? source.createdAt)
         division = source.division
@@ -82,17 +83,17 @@ struct IndexEntry: Encodable, Sendable {
         channel = source.attributes["channel"].flatMap { $0.fits(pattern: "[A-Za-z-]{1,32}") ? $0 : nil }
         state = State(rawValue: source.state) ?? .open
         agents = source.segments.filter { $0.connectedAt != nil }.map(\.agent)
-        subject = (title ?? all.first { $0.kind == .customer }?.text).map {
-            $0.prefix(Self.subjectLength).split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        subject = (subjects.first ?? all.first { $0.kind == .customer }).map {
+            $0.text.prefix(Self.subjectLength).split(whereSeparator: \.isWhitespace).joined(separator: " ")
         }
         customer = ListedCustomer(of: source, records)
         hasGap = content.hasGap
         isShortened = newest.count < all.count || (!hasGap && content.messages.count < source.messageCount ?? 0)
-        passages = Self.references(of: source) + newest
+        passages = Self.references(of: source) + subjects + newest
         let names = records.flatMap { [$0.name ?? ""] + $0.identifiers } + (source.customer ?? [:]).values.sorted()
         index(
             names: names + [source.attributes["visitorName"], source.callback?.number].compactMap(\.self),
-            texts: [source.id, title ?? ""] + passages.map(\.text), facts: facts(of: content))
+            texts: [source.id] + passages.map(\.text), facts: facts(of: content))
     }
 
     private static func newest<Item>(of items: [Item], text: (Item) -> String) -> [Item] {
@@ -142,8 +143,16 @@ struct IndexEntry: Encodable, Sendable {
         let wrapUps = content.conversation.segments.map { segment in
             (time: segment.endedAt ?? .distantFuture, passage: Passage(kind: .note, text: segment.notes ?? ""))
         }
-        return (messages + content.texts + wrapUps).sorted { $0.time < $1.time }
+        return (messages + content.texts.filter { $0.passage.kind != .subject } + wrapUps).sorted { $0.time < $1.time }
             .map { Passage(kind: $0.passage.kind, text: stored($0.passage.text)) }.filter { !$0.text.isEmpty }
+    }
+
+    /// Returns the different subjects of a thread's mails, the first one first.
+    private static func subjects(of content: Content) -> [Passage] {
+        let later = content.texts.filter { $0.passage.kind == .subject }.sorted { $0.time < $1.time }
+        var seen: Set<String> = [""]
+        return ([content.conversation.attributes["subject"] ?? ""] + later.map(\.passage.text)).map(stored)
+            .filter { seen.insert($0).inserted }.prefix(subjectLimit).map { Passage(kind: .subject, text: $0) }
     }
 
     private static func references(of conversation: Conversation) -> [Passage] {

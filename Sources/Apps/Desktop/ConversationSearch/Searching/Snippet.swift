@@ -27,11 +27,11 @@ package struct Snippet: APIModel {
                 case .customer, .agent: 3
                 case .note, .summary: 2
                 case .system: 1
-                case .reference: 0
+                case .subject, .reference: 0
                 }
             return (query.clauses.count { !$0.matches(in: words).isEmpty }, preference, index)
         }
-        guard let (matches, _, index) = ranks.max(by: <), matches > 0 || passages[index].kind != .reference else {
+        guard let (matches, preference, index) = ranks.max(by: <), matches > 0 || preference > 0 else {
             return nil
         }
         kind = passages[index].kind
