@@ -9,6 +9,7 @@ from support.browser import People
 from support.centre import Centre
 from support.channels import ChannelAgent
 from support.desktop_page import DesktopPage
+from support.mail_page import MailPage
 from support.mail_replies import held
 from support.providers.mail import Mail
 from support.site import Site
@@ -18,7 +19,8 @@ TEXT = "The desk lamp arrived with a cracked shade.\n\nOn Monday, Orders wrote:\
 HTML = """<p>Hello,</p><p>The desk lamp from order <b>FW-23881</b> arrived with a cracked shade.
 Could you send a new one before Friday?</p><p style="color: #555">Maya Lindqvist<br>Studio Norr</p>
 <img src="https://norr.example/pixel.gif" alt=""><blockquote type="cite">Your order has shipped.</blockquote>"""
-REPLY = "Hello Maya,\n\nI am sorry about the shade. A new one leaves today and should reach you on Thursday."
+REPLY = """<div>Hello Maya, I am sorry about the shade.</div><ul><li>A new one reaches you on <b>Thursday</b>.</li>
+<li>You can <a href="https://shop.example/orders/FW-23881">follow the parcel</a>.</li></ul>"""
 
 
 def capture(browser: Browser, site: Site, save: Callable[[Page, str], None], screen: Json) -> None:
@@ -37,13 +39,15 @@ def play(centre: Centre, people: People, save: Callable[[Page, str], None], scre
         mailbox.deliver(mail)
 
         desktop = DesktopPage(people.signed_in(agent.user, f"/desktop/{agent.accept()}", **screen))
-        desktop.conversation.get_by_label("Action", exact=True).select_option("Reply all")
-        desktop.composer.fill(REPLY)
-        expect(desktop.conversation).to_contain_text("Draft saved")
-        expect(desktop.log).to_contain_text("Remote images")
+        writer = MailPage(desktop)
+        expect(writer.editor).to_be_visible()
+        writer.respond("Reply all")
+        writer.paste(html=REPLY)
+        writer.expect_saved()
+        expect(desktop.log).to_contain_text("Show remote pictures")
         save(desktop.page, "mail-desktop.png")
         desktop.act("Send")
 
         page = people.signed_in(supervisor, f"/mail-review/{held(supervisor)['id']}", **screen)
-        expect(page.get_by_text("Remote images")).to_be_visible()
+        expect(page.get_by_text("Show remote pictures")).to_be_visible()
         save(page, "mail-review.png")

@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.desktop_page import DesktopPage
+from support.mail_page import MailPage
 from support.mail_replies import ZOE, decide, held, orders_mailbox, serve
 from support.postfix import Postfix
 from support.providers.mail import text_of
@@ -24,17 +25,18 @@ def test_CE16_check_10_a_standard_response_arrives_filled_and_threaded(stack, ce
         desktop = DesktopPage(people.signed_in(centre.agent("Ann Lee", queue))).go_on_queue()
         question = mailbox.deliver(mailbox.compose(f"Zoë Müller <{ZOE}>", "Passt das?", "Größe 42"), postfix.port)
         desktop.accept_offer()
-        expect(desktop.conversation.get_by_label("Subject")).to_have_value("Re: Größe 42")
+        mail = MailPage(desktop)
+        mail.show_all_fields()
+        expect(mail.field("Subject")).to_have_value("Re: Größe 42")
 
         desktop.search_responses("Greeting")
         desktop.insert_response("Greeting")
-        desktop.composer.press("Enter")
-        desktop.composer.press_sequentially("Ja.")
+        mail.write("\nJa.")
         desktop.act("Send")
 
         [answer] = mailbox.expect(1)
     assert text_of(answer) == "Grüße, Zoë! Hier ist Ann Lee 😀\nJa."
-    assert answer.get_content_charset() == "utf-8" and "Postfix" in answer["Received"]
+    assert answer.get_body(["plain"]).get_content_charset() == "utf-8" and "Postfix" in answer["Received"]
     assert (answer["In-Reply-To"], answer["Subject"]) == (question["Message-ID"], "Re: Größe 42")
 
 

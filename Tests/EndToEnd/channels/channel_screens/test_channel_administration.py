@@ -75,7 +75,7 @@ def test_a_mailbox_asks_only_for_the_servers_that_are_switched_on(centre, page):
     page.get_by_label("Address", exact=True).fill(centre.email("help"))
     page.get_by_label("Division").fill(centre.division)
     page.get_by_label("Queue", exact=True).select_option(queue)
-    page.get_by_label("Signature").fill("Your team")
+    page.get_by_label("Signature", exact=True).fill("Your team")
     page.get_by_role("switch", name="IMAP").check()
     page.get_by_label("IMAP password").fill("unused")
     page.get_by_role("switch", name="IMAP").uncheck()

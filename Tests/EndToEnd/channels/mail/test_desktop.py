@@ -5,11 +5,11 @@ import re
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
-from support.desktop_page import DesktopPage
 from support.images import png
 from support.json_server import JsonServer, Reply
+from support.mail_page import MailPage
 from support.mail_replies import ZOE, orders_mailbox, serve
-from support.providers.mail import parse, text_of
+from support.providers.mail import html_of, parse, pictures_of, text_of
 from support.waiting import until_equal
 
 mailbox = orders_mailbox()
@@ -24,7 +24,7 @@ HTML = """<style>@import "{url}/sheet"; p {{ color: rgb(0, 80, 0); background: u
 
 
 def desktop_of(people, agent):
-    return DesktopPage(people.signed_in(agent.user, f"/desktop/{agent.conversation}"))
+    return MailPage.of(people, agent).desktop
 
 
 def test_html_is_shown_with_its_styles_and_images_but_runs_and_loads_nothing(people, mailbox):
@@ -44,10 +44,10 @@ def test_html_is_shown_with_its_styles_and_images_but_runs_and_loads_nothing(peo
         expect(frame.get_by_alt_text("Photo")).not_to_have_js_property("naturalWidth", 0)
         expect(frame.locator("script, iframe, form, input, meta, link, [onclick], [onerror]")).to_have_count(0)
         expect(frame.get_by_role("link")).to_have_attribute("target", "_blank")
-        expect(desktop.log).to_contain_text(re.compile(f"<b>Zoe</b> <{ZOE}>.*{MAX}.*Remote images are not loaded"))
+        expect(desktop.log).to_contain_text(re.compile(f"<b>Zoe</b> <{ZOE}>.*{MAX}.*Show remote pictures"))
         expect(frame.locator("blockquote")).to_be_hidden()
         desktop.act("Show quoted text")
-        expect(frame.locator("blockquote")).to_be_in_viewport(ratio=0.9)
+        expect(frame.locator("blockquote")).to_be_visible()
         assert requests == [] and page.evaluate("window.wasRun") is None
         with page.context.expect_page():
             frame.get_by_role("link").click()
@@ -72,7 +72,7 @@ def test_a_draft_moves_to_another_browser_and_keeps_its_recipients(people, mailb
     expect(office.log).to_contain_text("Some characters could not be read")
     office.conversation.get_by_label("Action", exact=True).select_option("Reply all")
     expect(office.conversation.get_by_label("Cc", exact=True)).to_have_value(MAX)
-    office.act("Cc, Bcc")
+    office.act("Cc, Bcc, Subject")
     office.conversation.get_by_label("Bcc", exact=True).press_sequentially("a@b.example; archive")
     office.attach({"name": "map.png", "mimeType": "image/png", "buffer": png(1)})
     expect(office.conversation.locator(".composer-files img")).to_be_visible()
@@ -81,7 +81,7 @@ def test_a_draft_moves_to_another_browser_and_keeps_its_recipients(people, mailb
     mailbox.send("stranger@other.example", "Me too", answering=question)
 
     home = desktop_of(people, agent)
-    expect(home.composer).to_have_value("On its way.")
+    expect(home.composer).to_have_text("On its way.")
     expect(home.log).to_contain_text("stranger@other.example")
     home.act("Send")
     expect(home.conversation.get_by_role("alert")).to_contain_text("“archive” is not an email address")
@@ -96,9 +96,10 @@ def test_a_draft_moves_to_another_browser_and_keeps_its_recipients(people, mailb
         expect(home.log).to_contain_text("554 5.7.1 Refused by policy")
     expect(home.conversation).to_contain_text("The newest mail is from stranger@other.example")
     expect(home.conversation.get_by_label("To", exact=True)).to_have_value(ZOE)
-    home.conversation.get_by_role("combobox", name="About").select_option(index=1)
+    MailPage(home).respond("Reply", 1)
     expect(home.conversation).to_contain_text("You are answering stranger@other.example")
     home.act("Edit the mail")
+    expect(home.composer).to_have_text("On its way.")
     home.act("Send")
 
     [mail] = mailbox.expect(1)
@@ -106,15 +107,20 @@ def test_a_draft_moves_to_another_browser_and_keeps_its_recipients(people, mailb
     assert text_of(mail) == "On its way.\n\n-- \nYours, Ann"
     until_equal(lambda: agent.user.api.get(f"{agent.path}/mail-draft")["text"], "")
     office.page.reload()
-    expect(office.composer).to_have_value("")
+    expect(office.composer).to_have_text("")
 
 
 def test_a_rejected_forward_is_edited_and_then_approved(centre, people, mailbox):
-    desktop = desktop_of(people, serve(mailbox, review=[{}]))
-    desktop.conversation.get_by_label("Action", exact=True).select_option("Forward")
-    desktop.conversation.get_by_label("To", exact=True).fill(MAX)
-    desktop.composer.fill("Fix it.")
-    desktop.act("Send")
+    writer = MailPage.of(people, serve(mailbox, review=[{}]))
+    desktop = writer.desktop
+    writer.respond("Forward")
+    expect(writer.field("To")).to_be_focused()
+    writer.field("To").fill(MAX)
+    writer.editor.focus()
+    writer.paste({"name": "map.png", "mimeType": "image/png", "buffer": png(1)})
+    writer.paste(html="<b>Fix it</b>")
+    writer.expect_saved()
+    writer.send()
     expect(desktop.log).to_contain_text("Waiting for review")
 
     page = people.signed_in(centre.user("Sue Park", ["supervisor"]), "/mail-review")
@@ -122,6 +128,8 @@ def test_a_rejected_forward_is_edited_and_then_approved(centre, people, mailbox)
     assert_accessible(page)
     page.get_by_role("link", name="Fwd: My order").click()
     expect(page.get_by_text("Where is my parcel?")).to_be_visible()
+    expect(page.frame_locator("iframe").locator("b")).to_have_text("Fix it")
+    expect(page.frame_locator("iframe").get_by_alt_text("map.png")).to_have_js_property("naturalWidth", 8)
     assert_accessible(page)
     page.get_by_label("Comment for the agent").fill("Say please.")
     page.get_by_role("button", name="Reject").click()
@@ -130,13 +138,13 @@ def test_a_rejected_forward_is_edited_and_then_approved(centre, people, mailbox)
     expect(desktop.log).to_contain_text("Say please.")
     assert_accessible(desktop.page)
     desktop.act("Edit the mail")
-    expect(desktop.composer).to_have_value("Fix it.")
-    desktop.composer.fill("Fix it, please.")
-    desktop.act("Send")
+    expect(writer.editor.locator("b")).to_have_text("Fix it")
+    writer.send(", please.")
     page.get_by_role("link", name="Fwd: My order").click()
     page.get_by_role("button", name="Approve and send").click()
 
     [mail] = mailbox.expect(1)
-    assert mail.envelope.rcpt_tos == [MAX] and text_of(mail).startswith("Fix it, please.")
+    assert mail.envelope.rcpt_tos == [MAX] and text_of(mail).startswith("[map.png]Fix it, please.")
+    assert "<b>Fix it, please.</b>" in html_of(mail) and pictures_of(mail) == [png(1)]
     expect(desktop.log).to_contain_text("Approved by Sue Park")
     expect(desktop.conversation.get_by_role("button", name="Edit the mail")).to_be_hidden()

@@ -73,7 +73,7 @@ def test_a_rejection_after_the_reply_window_returns_in_a_new_conversation(centre
     agent = serve(mailbox, question, review=[{}])
     centre.queue(threadingHours={"email": 0})
     old, file = agent.conversation, agent.upload("label.txt", b"label")
-    agent.reply("No idea.", [file])
+    number = agent.reply("", [file], mail={"html": "<b>No idea.</b>"})
     agent.end()
 
     decide(supervisor, held(supervisor), False, comment="Look it up.")
@@ -81,6 +81,9 @@ def test_a_rejection_after_the_reply_window_returns_in_a_new_conversation(centre
     agent.conversation = centre.accept(agent.user)
     [returned] = until(lambda: agent.user.api.get(f"{agent.path}/mail")["reviews"], "the rejection")
     assert agent.conversation != old and returned["comment"] == "Look it up."
+    earlier = f"{agent.path}/sent-mail?returnedFrom={old}&number="
+    assert agent.user.api.request("GET", f"{earlier}{number}").json()["html"] == "<b>No idea.</b>"
+    refused(agent.user.api.request("GET", f"{earlier}1"), 404)
     agent.reply("On Friday.", [file])
     decide(supervisor, held(supervisor), True)
     [mail] = mailbox.expect(1)
@@ -90,26 +93,41 @@ def test_a_rejection_after_the_reply_window_returns_in_a_new_conversation(centre
 def test_mail_and_drafts_are_private_exported_and_erased(stack, centre, other_centre, mailbox, supervisor):
     marker = uuid.uuid4().hex
     agent = serve(mailbox, mailbox.compose(centre.email(marker), marker, marker), review=[{}])
+    formatted = {"mail": {"html": f'<a href="https://shop.example/{marker}">{marker}</a>'}}
+    agent.reply("", mail=formatted["mail"] | {"cc": [f"{marker}@carrier.example"]})
+    decide(supervisor, held(supervisor), True)
+    mailbox.expect(1)
     agent.reply(marker)
     held(supervisor)
-    agent.user.api.put(f"{agent.path}/mail-draft", {"text": marker})
+    agent.user.api.put(f"{agent.path}/mail-draft", {"text": marker, "options": formatted})
     colleague = centre.agent("Ben Cole", roles=["agent", "supervisor"])
     assert [user.api.get(f"{agent.path}/mail-draft")["text"] for user in (agent.user, colleague)] == [marker, ""]
     original = agent.user.api.get(f"{agent.path}/channel")["received"][0]["details"]["original"]
     outsider = other_centre.agent("Otto", roles=["agent", "supervisor"])
-    for path in ["mail", "mail-draft", "mail-defaults", f"files/{original}/mail"]:
-        assert agent.user.api.request("GET", f"{agent.path}/{path}").is_success
-        assert outsider.api.request("GET", f"{agent.path}/{path}").status_code in (403, 404)
+    reads = [
+        "mail",
+        "mail-draft",
+        "mail-defaults",
+        f"files/{original}/mail",
+        "sent-mail?number=2",
+        "mail-recipients?q=ca",
+    ]
+    for method, path in [*(("GET", path) for path in reads), ("POST", f"files/{original}/mail/remote-pictures")]:
+        assert agent.user.api.request(method, f"{agent.path}/{path}").is_success
+        assert outsider.api.request(method, f"{agent.path}/{path}").status_code in (403, 404)
     agent.end()
     officer, customer = stack.api("compliance"), f"/customers/{centre.conversation(agent.conversation)['customerId']}"
-    assert {"mail_drafts", "mail_outgoing", "mail_reviews"} <= set(traces(stack, marker))
+    assert {"channel_replies", "mail_drafts", "mail_outgoing", "mail_recipients", "mail_reviews"} <= set(
+        traces(stack, marker)
+    )
 
     lists = officer.get(f"{customer}/export")["applications"]
-    assert marker in json.dumps(lists["sentMails"]) and marker in json.dumps(lists["mailDrafts"])
+    assert all(marker in json.dumps(lists[name]) for name in ("sentMails", "mailDrafts", "mailRecipients"))
+    assert "<a href" in json.dumps(lists["channelReplies"])
     officer.delete(customer)
 
     until_equal(lambda: traces(stack, marker), [])
-    assert open_alerts(supervisor) == [] and mailbox.outbox == []
+    assert open_alerts(supervisor) == [] and len(mailbox.outbox) == 1
 
 
 def test_an_agent_cannot_avoid_review_through_the_clusters_api(centre, mailbox):

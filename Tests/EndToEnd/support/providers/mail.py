@@ -3,6 +3,7 @@
 import contextlib
 import email
 import email.policy
+import re
 import smtplib
 import uuid
 from email.message import EmailMessage
@@ -23,6 +24,17 @@ def parse(content):
 
 def text_of(mail):
     return mail.get_body(["plain"]).get_content().replace("\r\n", "\n").removesuffix("\n")
+
+
+def html_of(mail):
+    """Returns the HTML part, without the direction of its lines."""
+    return mail.get_body(["html"]).get_content().replace(' dir="auto"', "").strip()
+
+
+def pictures_of(mail):
+    """Returns the contents of the pictures that the HTML part shows, in its order."""
+    parts = {part["Content-ID"]: part.get_content() for part in mail.walk() if part["Content-ID"]}
+    return [parts[f"<{id}>"] for id in re.findall(r'<img [^>]*src="cid:([^"]+)"', html_of(mail))]
 
 
 class Mail(Provider):

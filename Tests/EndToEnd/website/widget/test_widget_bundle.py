@@ -17,6 +17,8 @@ def test_the_script_is_at_most_30_kb_gzipped():
 @pytest.mark.parametrize("source", UNIT_TESTS, ids=lambda path: path.name)
 def test_the_pure_modules(source, tmp_path):
     bundle = tmp_path / "test.js"
-    subprocess.run(["esbuild", source, "--bundle", "--platform=node", f"--outfile={bundle}"], check=True)
+    subprocess.run(
+        ["esbuild", source, "--bundle", "--platform=node", "--preserve-symlinks", f"--outfile={bundle}"], check=True
+    )
     result = subprocess.run(["node", bundle], capture_output=True, text=True, check=False)
     assert result.returncode == 0, result.stdout + result.stderr

@@ -30,10 +30,18 @@ export function TranscriptMessage({
   ...frame
 }: TranscriptMessageProps) {
   const { from, number, time, text, attachments, cards, quickReplies } = message;
-  const { MessageBody = PostBody, MessageStatus } = extensionOf(channel);
+  const { MessageBody = PostBody, MessageStatus, drawsFiles } = extensionOf(channel);
   const received = channel?.received.find((each) => each.number === number);
   const sent = channel?.sent.find((each) => each.number === number)?.options;
-  const props = channel && { conversation, channel, message, received, sent };
+  const props = channel && {
+    conversation,
+    channel,
+    message,
+    received,
+    sent,
+    author: frame.author,
+    timeZone: frame.timeZone,
+  };
   const chosen = () => messages.flatMap(({ choice }) => (choice?.message === number ? [choice.payload] : []));
   return (
     <Bubble
@@ -43,7 +51,7 @@ export function TranscriptMessage({
       text={text}
       isFormatted={from !== "customer" && hasChatMarkup(channel)}
       isGrouped={isGrouped}
-      files={{ conversation, attachments }}
+      files={drawsFiles ? undefined : { conversation, attachments }}
       body={props && ((bubble) => <MessageBody {...props}>{bubble}</MessageBody>)}
       footer={props && MessageStatus ? <MessageStatus {...props}>{footer}</MessageStatus> : footer}
     >

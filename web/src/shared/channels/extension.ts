@@ -1,5 +1,6 @@
-import type { ComponentType, ReactNode } from "react";
+import type { ComponentType, ReactNode, Ref } from "react";
 import type { Attachment, ConversationChannel, Message, ReceivedMessage, ReplyOptions } from "../api/generated";
+import type { EditorHandle, EditorProps } from "../richtext";
 
 export interface ChannelProps {
   conversation: string;
@@ -9,6 +10,8 @@ export interface ChannelProps {
 
 export interface ChannelMessageProps extends ChannelProps {
   message: Message;
+  author: string;
+  timeZone?: string;
   /** The facts of a customer's message. They can arrive a moment after the message. */
   received?: ReceivedMessage;
   /** The options of a reply. */
@@ -30,6 +33,20 @@ export interface ChannelComposerProps extends ChannelProps {
   messages: readonly Message[];
   draft: ReplyDraft;
   onChange: (change: Partial<ReplyDraft>) => void;
+  /** Whether the draft's last change came from another tab, which then also saves it. */
+  isEditedElsewhere: () => boolean;
+}
+
+export interface ReplyEditorHandle {
+  /** Makes the editor visible, and returns it. Returns null while its code loads. */
+  reveal: () => EditorHandle | null;
+}
+
+export interface ReplyEditorProps extends ChannelComposerProps {
+  settings: Pick<EditorProps, "label" | "placeholder" | "onKey" | "takesFocus" | "toolbarSlot">;
+  /** Adds files to the draft, and returns those that were stored. */
+  attach: (files: readonly File[]) => Promise<Attachment[]>;
+  handle: Ref<ReplyEditorHandle>;
 }
 
 /** The parts that a feature adds for the accounts of one media type. */
@@ -37,12 +54,14 @@ export interface ChannelExtension {
   mediaType: string;
   /** Replaces a message's text bubble, in every transcript. */
   MessageBody?: ComponentType<ChannelMessageProps>;
+  /** Whether `MessageBody` also shows the attachments. */
+  drawsFiles?: boolean;
   /** Replaces a message's delivery state. */
   MessageStatus?: ComponentType<ChannelMessageProps>;
   /** Above the reply's text, while the Reply tab is selected. */
   ComposerFields?: ComponentType<ChannelComposerProps>;
-  /** Below the reply's text. */
-  ComposerFooter?: ComponentType<ChannelComposerProps>;
+  /** Hides and replaces the reply's plain text field, once it is shown. */
+  ReplyEditor?: ComponentType<ReplyEditorProps>;
   /** Returns why the draft cannot be sent. */
   refusal?: (draft: ReplyDraft) => string | undefined;
   /** Deletes the server's copy of a draft that was sent or discarded outside the composer. */

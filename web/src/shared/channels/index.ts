@@ -9,6 +9,10 @@ export {
   extensionOf,
   installedExtensions,
   type ReplyDraft,
+  type ReplyEditorHandle,
+  type ReplyEditorProps,
 } from "./extension";
+export { optionsForText, pictureSource, replyHtml, withEarlierReply, withHtml } from "./formattedReply";
 export { describeSource } from "./optOutSource";
+export { type Reading, ReadingContext } from "./reading";
 export { hasChatMarkup, TranscriptMessage } from "./TranscriptMessage";

@@ -1,5 +1,9 @@
 import { basePath } from "../api";
 
+export function storedFileReference(id: string): string {
+  return `https://files.tandem.invalid/${id}`;
+}
+
 export function storedFileId(reference: string): string | undefined {
   return /^https:\/\/files\.tandem\.invalid\/([\w-]+)$/.exec(reference)?.[1];
 }

@@ -1,13 +1,13 @@
 export { Bubble, type BubbleProps } from "./Bubble";
 export { CallbackFields, useCallbackForm } from "./CallbackFields";
 export { CustomerFinder, customerName, SearchNotes } from "./CustomerFinder";
-export { StoredFile } from "./content/AttachmentContent";
+export { AttachmentContent, StoredFile } from "./content/AttachmentContent";
 export { MailFrame } from "./content/MailFrame";
 export type { ShownHtml } from "./content/showHtml";
 export { TextContent } from "./content/TextContent";
-export { downloadWithToken, useImageSource } from "./content/withToken";
+export { downloadWithToken, readStoredFile, useImageSource } from "./content/withToken";
 export { type Fact, Facts } from "./Facts";
-export { isImage, storedFileAddress, storedFileId } from "./files";
+export { isImage, storedFileAddress, storedFileId, storedFileReference } from "./files";
 export { JourneyList } from "./JourneyList";
 export { summariseJourney } from "./journey";
 export { NoteForm } from "./NoteForm";

@@ -19,7 +19,8 @@ export function useFileDrop(isEnabled: boolean, onFiles: (files: File[]) => void
     },
     onDrop: (event: DragEvent) => {
       setOver(false);
-      if (catchFiles(event)) onFiles([...event.dataTransfer.files]);
+      // An editor within the element may have taken the files.
+      if (!event.defaultPrevented && catchFiles(event)) onFiles([...event.dataTransfer.files]);
     },
   };
   return { isOver, handlers };

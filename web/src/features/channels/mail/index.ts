@@ -1,8 +1,8 @@
 import icon from "icons/envelope-check.svg";
 import type { ChannelExtension } from "../../../shared/channels";
 import type { Area } from "../../../shared/shell";
+import { MailEditor } from "./composer/MailEditor";
 import { MailFields } from "./composer/MailFields";
-import { MailFooter } from "./composer/MailFooter";
 import { mailRefusal } from "./composer/recipients";
 import { clearServerDraft } from "./composer/useServerDraft";
 import { MailMessage, MailStatus } from "./reading/MailMessage";
@@ -12,9 +12,10 @@ import { t } from "./texts";
 export const mailExtension: ChannelExtension = {
   mediaType: "email",
   MessageBody: MailMessage,
+  drawsFiles: true,
   MessageStatus: MailStatus,
   ComposerFields: MailFields,
-  ComposerFooter: MailFooter,
+  ReplyEditor: MailEditor,
   refusal: mailRefusal,
   clearDraft: clearServerDraft,
 };

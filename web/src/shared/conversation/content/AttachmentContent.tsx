@@ -5,6 +5,7 @@ import { isImage, storedFileAddress } from "../files";
 import { FileContent } from "./FileContent";
 import { ImageContent } from "./ImageContent";
 import { MediaContent } from "./MediaContent";
+import { PdfPreview } from "./PdfPreview";
 import "./Attachments.css";
 
 /** Shows images, audio and video from our own store. Everything else is a link, so that nothing loads from another host. */
@@ -19,6 +20,14 @@ export function StoredFile({ name, contentType, address }: { name: string; conte
   const [isBroken, setBroken] = useState(false);
   if (isImage(contentType) && !isBroken) {
     return <ImageContent name={name} address={address} onError={() => setBroken(true)} />;
+  }
+  if (contentType === "application/pdf") {
+    return (
+      <div className="message-pdf">
+        <FileContent name={name} address={address} isOutside={false} />
+        <PdfPreview name={name} address={address} />
+      </div>
+    );
   }
   return (
     <>

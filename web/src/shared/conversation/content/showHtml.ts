@@ -1,12 +1,17 @@
 import createPurifier from "dompurify";
-import type { MailBody } from "../../api/generated";
+import type { MailBody, RemotePicture } from "../../api/generated";
 
-export type MailHtml = Pick<MailBody, "html" | "images">;
+export interface MailHtml extends Pick<MailBody, "html" | "images"> {
+  /** The pictures from other hosts that the server has fetched. */
+  remote?: readonly RemotePicture[];
+}
 
 export interface ShownHtml {
   root: HTMLElement;
   hasQuotes: boolean;
   hasRemoteImages: boolean;
+  /** The names of the pictures that the HTML shows from the mail's parts. */
+  placedImages: string[];
 }
 
 const outlookHeader = ':is(#divRplyFwdMsg, div:has(> [style*="border-top:solid #E1E1E1"]:only-child))';
@@ -45,10 +50,10 @@ export function showHtml(body: MailHtml, frame: HTMLIFrameElement): ShownHtml | 
     FORBID_ATTR: ["srcset", "background", "download", "name"],
   });
   for (const link of root.querySelectorAll("[href]")) restrictLink(link);
-  const hasRemoteImages = placeImages(root, body);
+  const images = placeImages(root, body);
   root.prepend(Object.assign(page.createElement("style"), { textContent: styles }));
   page.documentElement.replaceWith(root);
-  return { root, hasRemoteImages, hasQuotes: !!root.querySelector(quotes) };
+  return { root, ...images, hasQuotes: !!root.querySelector(quotes) };
 }
 
 function restrictLink(link: Element): void {
@@ -60,19 +65,23 @@ function restrictLink(link: Element): void {
   }
 }
 
-/** Resolves `cid:` addresses and removes all that would need a request. Returns whether any was remote. */
-function placeImages(root: HTMLElement, { images }: MailHtml): boolean {
-  let hasRemote = false;
+/** Resolves `cid:` addresses and fetched pictures, and removes all that would need a request. */
+function placeImages(root: HTMLElement, { images, remote }: MailHtml) {
+  let hasRemoteImages = false;
+  const placedImages: string[] = [];
   let remaining = maxImageCharacters;
   for (const image of root.querySelectorAll("img")) {
-    const source = image.getAttribute("src") ?? "";
+    const source = image.getAttribute("src")?.trim() ?? "";
     const id = /^cid:(.*)/i.exec(source)?.[1];
     const decoded = id?.replace(/%([\da-f]{2})/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
     const inline = images.find(({ contentId }) => contentId === id || contentId === decoded);
-    remaining -= inline?.url.length ?? 0;
-    if (inline && remaining >= 0) Object.assign(image, { src: inline.url, alt: image.alt || inline.name });
+    const url = inline?.url ?? remote?.find((picture) => picture.source === source)?.url;
+    remaining -= url?.length ?? 0;
+    if (url && remaining >= 0) Object.assign(image, { src: url, alt: image.alt || (inline?.name ?? "") });
     else if (!/^data:image\//i.test(source)) image.removeAttribute("src");
-    hasRemote ||= /^(https?:)?\/\//i.test(source);
+    if (inline && remaining >= 0) placedImages.push(inline.name);
+    const isPixel = ["width", "height"].some((side) => /^[01]$/.test(image.getAttribute(side) ?? ""));
+    hasRemoteImages ||= !isPixel && /^(https?:)?\/\//i.test(source);
   }
-  return hasRemote;
+  return { hasRemoteImages, placedImages };
 }

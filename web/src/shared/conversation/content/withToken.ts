@@ -4,14 +4,17 @@ import { toastError } from "../../ui";
 
 // Images and links cannot send the token of an embedded desktop, so it reads stored files by requests.
 
-async function read(address: string, signal?: AbortSignal): Promise<Blob> {
+export async function readStoredFile(address: string, signal?: AbortSignal): Promise<Blob> {
   return (await request<Blob>("GET", address.slice(basePath.length), { signal })).data;
 }
 
 /** Returns the `src` for a stored image. After a failure it is the plain address, so that the image reports an error. */
 export function useImageSource(address: string): string | undefined {
   const needsToken = !!bearerToken.get();
-  const { data, error } = useLoad(async (signal) => (needsToken ? read(address, signal) : undefined), [address]);
+  const { data, error } = useLoad(
+    async (signal) => (needsToken ? readStoredFile(address, signal) : undefined),
+    [address],
+  );
   const [source, setSource] = useState<string>();
   useEffect(() => {
     if (!data) return;
@@ -27,7 +30,7 @@ export function downloadWithToken(event: MouseEvent<HTMLAnchorElement>): void {
   if (!bearerToken.get()) return;
   event.preventDefault();
   const { pathname, download } = event.currentTarget;
-  read(pathname).then((file) => {
+  readStoredFile(pathname).then((file) => {
     const href = URL.createObjectURL(file);
     Object.assign(document.createElement("a"), { href, download }).click();
     URL.revokeObjectURL(href);

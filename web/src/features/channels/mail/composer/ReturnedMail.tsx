@@ -1,14 +1,19 @@
+import { api, errorMessage, useAction } from "../../../../shared/api";
 import type { Attachment, ConversationMail, Message, OutgoingMail } from "../../../../shared/api/generated";
-import type { ChannelComposerProps } from "../../../../shared/channels";
+import { type ChannelComposerProps, withEarlierReply } from "../../../../shared/channels";
+import { useLatest } from "../../../../shared/state";
 import { Banner, Button } from "../../../../shared/ui";
 import { t } from "../texts";
 import { useSentMail } from "../useMail";
+import { openComposer } from "./size";
 
 interface Returned {
   reason: string;
   mail: OutgoingMail;
   text: string;
   files: readonly Attachment[];
+  /** The earlier conversation in which the mail was written. */
+  returnedFrom?: string;
 }
 
 /** Offers a rejected or undeliverable mail for editing. */
@@ -17,30 +22,30 @@ export function ReturnedMail(props: ChannelComposerProps) {
   const { data } = useSentMail(props);
   const written = messages.filter(({ from }) => from === "agent");
   const returned = data && (openRejection(data, written, conversation) ?? failure(data, written.at(-1)));
-  if (!returned) return null;
-  const { reason, mail, text, files } = returned;
-  const edit = () => {
+  const latestDraft = useLatest(() => draft);
+  const edit = useAction(async ({ mail, text, files, returnedFrom }: Returned) => {
+    const request = { path: { id: conversation }, query: { number: mail.number, returnedFrom } };
+    const html = mail.isFormatted ? (await api.get("/conversations/{id}/sent-mail", request)).html : undefined;
     const { cc, bcc, ...heading } = mail.heading;
     const copies = {
       cc: cc.length || heading.action === "replyAll" ? cc : undefined,
       bcc: bcc.length ? bcc : undefined,
     };
-    onChange({
-      reply: draft.reply.includes(text) ? draft.reply : [text, draft.reply].filter(Boolean).join("\n\n"),
-      attachments: [...files, ...draft.attachments.filter(({ url }) => !files.some((each) => each.url === url))],
-      options: { inReplyTo: mail.inReplyTo, mail: { ...heading, ...copies } },
-    });
-  };
+    const options = { inReplyTo: mail.inReplyTo, mail: { ...heading, ...copies, html } };
+    onChange(withEarlierReply(latestDraft(), { reply: text, attachments: files, options }));
+    openComposer(conversation);
+  });
+  if (!returned) return null;
   return (
     <Banner
       tone="warning"
       action={
-        <Button size="small" onClick={edit}>
+        <Button size="small" busy={edit.busy} onClick={() => edit.run(returned)}>
           {t("editMail")}
         </Button>
       }
     >
-      {reason}
+      {returned.reason} {edit.error !== undefined && errorMessage(edit.error)}
     </Banner>
   );
 }
@@ -56,7 +61,8 @@ function openRejection({ reviews }: ConversationMail, written: Message[], conver
   if (!review) return undefined;
   const reason = t("returned", { name: review.reviewerName ?? "", comment: review.comment ?? "" });
   const inReplyTo = review.conversation === conversation ? review.mail.inReplyTo : undefined;
-  return { ...review, reason, mail: { ...review.mail, inReplyTo } };
+  const returnedFrom = review.conversation === conversation ? undefined : review.conversation;
+  return { ...review, reason, returnedFrom, mail: { ...review.mail, inReplyTo } };
 }
 
 function failure({ sent }: ConversationMail, last: Message | undefined): Returned | undefined {

@@ -2,6 +2,7 @@ import type { ReplyDraft } from "../../../../shared/channels";
 import { t } from "../texts";
 
 export const maxAddresses = 50;
+const maxHtmlLength = 100_000;
 
 /** Splits typed or pasted addresses at commas and semicolons outside quoted names. */
 export function splitAddresses(text: string): string[] {
@@ -10,11 +11,12 @@ export function splitAddresses(text: string): string[] {
 
 /** Catches the usual slips while the draft is still in the composer. The server checks every address fully. */
 export function mailRefusal({ reply, attachments, options }: ReplyDraft): string | undefined {
-  const { action, to, cc, bcc } = options?.mail ?? {};
+  const { action, to, cc, bcc, html } = options?.mail ?? {};
   const lists = [to ?? [], cc ?? [], bcc ?? []];
   if (to ? to.length === 0 : action === "forward") return t("recipientMissing");
   if (lists.some((list) => list.length > maxAddresses)) return t("tooManyAddresses", { limit: maxAddresses });
   const entry = lists.flat().find((each) => !/^[^\s@]+@[^\s@]+$/.test(/<([^<>]*)>$/.exec(each)?.[1] ?? each));
   if (entry) return t("notAnAddress", { entry });
+  if (html && html.length > maxHtmlLength) return t("tooMuchFormatting");
   return action === "forward" && !reply.trim() && attachments.length === 0 ? t("forwardNeedsText") : undefined;
 }

@@ -14,10 +14,10 @@ let lastRequest: Promise<unknown> = Promise.resolve();
 
 /** Leaves out the addresses that the server's schema would refuse, such as the first letter of one. */
 function contentOf({ reply, attachments, options }: ReplyDraft): NewMailDraft {
-  const { action = "reply", subject, to, cc, bcc } = options?.mail ?? {};
+  const { action = "reply", subject, to, cc, bcc, html } = options?.mail ?? {};
   const storable = (list?: string[] | null) =>
     list?.filter(({ length }) => length >= 3 && length <= 320).slice(0, maxAddresses);
-  const mail = { action, subject, to: storable(to), cc: storable(cc), bcc: storable(bcc) };
+  const mail = { action, subject, to: storable(to), cc: storable(cc), bcc: storable(bcc), html };
   const files = attachments.flatMap(({ url }) => storedFileId(url) ?? []);
   return { text: reply, files, options: { inReplyTo: options?.inReplyTo, mail } };
 }
@@ -41,7 +41,7 @@ export function clearServerDraft(id: string): void {
 }
 
 /** Saves the draft on the server, and takes the server's draft unless this browser has unsaved changes. */
-export function useServerDraft({ conversation: id, draft, onChange }: ChannelComposerProps) {
+export function useServerDraft({ conversation: id, draft, onChange, isEditedElsewhere }: ChannelComposerProps) {
   const [hasFailed, setFailed] = useState(false);
   const current = useLatest(() => draft);
   const enqueue = (request: () => Promise<void>) => {
@@ -51,10 +51,11 @@ export function useServerDraft({ conversation: id, draft, onChange }: ChannelCom
     );
     return lastRequest;
   };
-  const save = useLatest(() =>
+  const save = useLatest((hasFocus = false) =>
     enqueue(async () => {
       const saving = current();
-      if (!isChanged(saving)) return;
+      // The tab that made the change saves it, unless the agent has come to this one.
+      if (!isChanged(saving) || (isEditedElsewhere() && !hasFocus)) return;
       await api.put("/conversations/{id}/mail-draft", { path: { id }, body: contentOf(saving) });
       // The next request must see the new checksum.
       flushSync(() => onChange({ savedAs: checksum(saving) }));
@@ -74,7 +75,7 @@ export function useServerDraft({ conversation: id, draft, onChange }: ChannelCom
     const { signal } = controller;
     const keepSaving = (): number => setTimeout(() => signal.aborted || save().then(keepSaving), saveIntervalMs);
     load(signal).then(keepSaving);
-    addEventListener("focus", () => load(signal), { signal });
+    addEventListener("focus", () => save(true).then(() => load(signal)), { signal });
     return () => {
       controller.abort();
       save();

@@ -1,18 +1,21 @@
+import { useContext } from "react";
 import type { MailReview } from "../../../../shared/api/generated";
-import type { ChannelMessageProps } from "../../../../shared/channels";
+import { type ChannelMessageProps, ReadingContext } from "../../../../shared/channels";
 import { Badge } from "../../../../shared/ui";
 import { t } from "../texts";
 import { useSentMail } from "../useMail";
-import { SentMail } from "./MailCard";
 import { ReceivedMail } from "./ReceivedMail";
+import { SentMail } from "./SentMail";
 
-/** A message as a mail. It stays a plain bubble until its headers are known. */
+/** A message as a mail, with its attachments. */
 export function MailMessage(props: ChannelMessageProps) {
-  const { message, received, children } = props;
-  const sent = useSentMail(props).data?.sent.find(({ number }) => number === message.number);
-  if (received) return <ReceivedMail received={received} text={message.text} />;
-  if (sent && message.from === "agent") return <SentMail mail={sent} text={message.text} />;
-  return <>{children}</>;
+  const { conversation, message, received, author, timeZone } = props;
+  const { number, from, time, text, attachments } = message;
+  const sent = useSentMail(props).data?.sent.find((each) => each.number === number);
+  const startsCollapsed = number < (useContext(ReadingContext)?.openFrom ?? 0);
+  const mail = { conversation, author, time, timeZone, text, attachments, startsCollapsed };
+  if (received) return <ReceivedMail {...mail} received={received} />;
+  return <SentMail {...mail} mail={from === "agent" ? sent : undefined} />;
 }
 
 /** A mail's review, and its delivery state once it may leave. */

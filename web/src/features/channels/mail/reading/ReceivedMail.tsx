@@ -1,70 +1,104 @@
 import imageIcon from "icons/image.svg";
-import { useEffect, useRef, useState } from "react";
-import { api, basePath, errorMessage, useLoad } from "../../../../shared/api";
-import type { ReceivedMessage } from "../../../../shared/api/generated";
+import { useContext, useState } from "react";
+import { api, basePath, errorMessage, useAction } from "../../../../shared/api";
+import type { ReceivedMessage, RemotePicture } from "../../../../shared/api/generated";
+import { ReadingContext } from "../../../../shared/channels";
 import { downloadWithToken, MailFrame, type ShownHtml, TextContent } from "../../../../shared/conversation";
 import { Badge, Banner, Button } from "../../../../shared/ui";
+import { responding } from "../composer/responding";
 import { t } from "../texts";
-import { MailCard } from "./MailCard";
+import { MailCard, type MailProps } from "./MailCard";
+import { MailFiles } from "./MailFiles";
+import { ResponseButtons } from "./ResponseButtons";
+import { useMailBody } from "./useMailBody";
 
-/** A customer's mail. Its text stays until the HTML is shown, and the HTML loads once the mail is in view. */
-export function ReceivedMail({ received, text }: { received: ReceivedMessage; text: string }) {
-  const { conversation: id, details } = received;
-  const { original: fileId, hasHtml, hasQuoted } = details;
+type ReceivedMailProps = MailProps & { received: ReceivedMessage };
+
+/** A mail from the customer or a third party. */
+export function ReceivedMail(props: ReceivedMailProps) {
+  const { number, details } = props.received;
+  const list = (name: string) => details[name]?.split("\n").filter(Boolean);
+  const { from, subject = "" } = details;
+  // Direction marks in a name could otherwise reverse the address after it.
+  const name = details.fromName?.replace(/\p{Bidi_Control}/gu, "");
+  const buttons = (
+    <>
+      {useContext(ReadingContext)?.answered === number && <Badge tone="accent">{t("isAnswered")}</Badge>}
+      <ResponseButtons
+        conversation={props.conversation}
+        changeFor={(action) => (draft) => responding(draft, number, { action })}
+      />
+    </>
+  );
+  return (
+    <MailCard
+      {...props}
+      author={name || from || props.author}
+      headers={{ subject, from: name && from && `<${from}>`, replyTo: list("replyTo"), to: list("to"), cc: list("cc") }}
+      buttons={buttons}
+    >
+      <Content {...props} />
+    </MailCard>
+  );
+}
+
+/** The text stays until the HTML is shown. */
+function Content({ received: { conversation: id, details }, text, attachments }: ReceivedMailProps) {
+  const { original: fileId = "", hasHtml, hasQuoted } = details;
+  const path = { id, fileId };
   const [isPlain, setPlain] = useState(false);
   const [showsQuoted, setShowsQuoted] = useState(false);
   const [shown, setShown] = useState<ShownHtml>();
-  const [tools, wasSeen] = useSeen();
-  const isNeeded = hasHtml ? wasSeen : showsQuoted;
-  const {
-    data: body,
-    error,
-    reload,
-  } = useLoad(
-    async (signal) =>
-      isNeeded && fileId
-        ? api.get("/conversations/{id}/files/{fileId}/mail", { path: { id, fileId }, signal })
-        : undefined,
-    [fileId, isNeeded],
+  const [remote, setRemote] = useState<readonly RemotePicture[]>();
+  const read = (signal: AbortSignal) => api.get("/conversations/{id}/files/{fileId}/mail", { path, signal });
+  const { ref, body, failure } = useMailBody(fileId, fileId && (hasHtml || showsQuoted) ? read : undefined);
+  const fetching = useAction(async () =>
+    setRemote((await api.post("/conversations/{id}/files/{fileId}/mail/remote-pictures", { path })).pictures),
   );
-  const formatted = isPlain ? undefined : shown;
+  const remoteFailure = fetching.error ? errorMessage(fetching.error) : remote?.find((each) => each.failure)?.failure;
+  const formatted = isPlain || !body?.html ? undefined : shown;
+  const awaitsHtml = !!hasHtml && !!fileId && !body && !failure;
   return (
-    <MailCard headers={headersOf(received)}>
+    <div ref={ref} className="mail-content">
       {details.charsetProblem && <Banner tone="warning">{t("charsetProblem")}</Banner>}
+      {formatted?.hasRemoteImages && (!remote || remoteFailure) && (
+        <p className="mail-remote">
+          <Button size="small" icon={imageIcon} busy={fetching.busy} onClick={() => fetching.run()}>
+            {t("showRemote")}
+          </Button>
+          <span role="status">{remoteFailure ? t("remoteFailed", { reason: remoteFailure }) : t("remoteHint")}</span>
+        </p>
+      )}
       {!formatted && <TextContent text={text} />}
       {!formatted && showsQuoted && body?.quotedText && (
         <blockquote className="mail-aside" dir="auto">
           {body.quotedText}
         </blockquote>
       )}
-      {body?.html && !isPlain && <MailFrame body={body} isFolded={!!hasQuoted && !showsQuoted} onShown={setShown} />}
-      {error !== undefined && (
-        <Banner
-          tone="warning"
-          action={
-            <Button size="small" onClick={reload}>
-              {t("tryAgain")}
-            </Button>
-          }
-        >
-          {t("bodyFailed", { reason: errorMessage(error) })}
-        </Banner>
+      {body?.html && !isPlain && (
+        <MailFrame
+          key={remote?.filter(({ url }) => url).length}
+          body={{ ...body, remote }}
+          isFolded={!!hasQuoted && !showsQuoted}
+          onShown={setShown}
+        />
       )}
-      <div ref={tools} className="mail-tools">
+      {failure}
+      <MailFiles conversation={id} {...{ attachments, awaitsHtml, body }} shown={formatted} />
+      <div className="mail-tools">
         {hasQuoted && formatted?.hasQuotes !== false && (
           <Button size="small" variant="ghost" onClick={() => setShowsQuoted(!showsQuoted)}>
             {t(showsQuoted ? "hideQuoted" : "showQuoted")}
           </Button>
         )}
-        {shown && (
+        {shown && body?.html && (
           <Button size="small" variant="ghost" onClick={() => setPlain(!isPlain)}>
             {t(isPlain ? "showFormatted" : "showPlain")}
           </Button>
         )}
         {fileId && <OriginalLink address={`${basePath}/conversations/${id}/files/${fileId}`} />}
-        {formatted?.hasRemoteImages && <Badge icon={imageIcon}>{t("imagesBlocked")}</Badge>}
       </div>
-    </MailCard>
+    </div>
   );
 }
 
@@ -81,26 +115,4 @@ function OriginalLink({ address }: { address: string }) {
       {t("downloadOriginal")}
     </a>
   );
-}
-
-function headersOf({ details }: ReceivedMessage) {
-  const list = (name: string) => details[name]?.split("\n").filter(Boolean);
-  // Direction marks in a name could otherwise reverse the address after it.
-  const name = details.fromName?.replace(/\p{Bidi_Control}/gu, "");
-  const from = list("from")?.map((address) => (name ? `${name} <${address}>` : address));
-  return { subject: details.subject, from, replyTo: list("replyTo"), to: list("to"), cc: list("cc") };
-}
-
-/** Reports whether the parent of the referenced element has been in view. */
-function useSeen() {
-  const ref = useRef<HTMLDivElement>(null);
-  const [wasSeen, setSeen] = useState(false);
-  useEffect(() => {
-    const observer = new IntersectionObserver(
-      (entries) => entries.some((each) => each.isIntersecting) && setSeen(true),
-    );
-    if (ref.current?.parentElement) observer.observe(ref.current.parentElement);
-    return () => observer.disconnect();
-  }, []);
-  return [ref, wasSeen] as const;
 }

@@ -5,8 +5,8 @@ import { TranscriptMessage } from "../../../../shared/channels";
 import { Bubble } from "../../../../shared/conversation";
 import { navigate } from "../../../../shared/router";
 import { Banner, Button, Field, Form, Page, Section, TextArea, toast, WhenLoaded } from "../../../../shared/ui";
-import { SentMail } from "../reading/MailCard";
 import { ReviewState } from "../reading/MailMessage";
+import { SentMail } from "../reading/SentMail";
 import { t } from "../texts";
 import "./ReviewPage.css";
 
@@ -31,8 +31,7 @@ export function ReviewPage({ id }: { id: string }) {
                 time={review.time}
                 isGrouped={false}
                 text={review.text}
-                body={() => <SentMail mail={review.mail} text={review.text} />}
-                files={{ conversation: review.conversation, attachments: review.files }}
+                body={() => <SentMail {...review} author={review.agentName} attachments={review.files} />}
                 footer={<ReviewState review={review} />}
               />
               {review.state === "pending" && <Decision review={review} />}

@@ -81,6 +81,7 @@ function inText(schema: Schema, value: unknown, nameOf: NameOf): string | undefi
   if (typeof value === "boolean") return adminText(value ? "yes" : "no");
   if (typeof value !== "string") return JSON.stringify(value);
   if (schema["x-references"]) return nameOf(schema["x-references"], value);
+  if (schema["x-widget"] === "signature") return value.replace(/;base64,[^"]+/g, ";…");
   if (schema["x-widget"] === "localTime") return value.replace("T", " ");
   return schema.enum ? labelOf(schema, value) : value;
 }

@@ -29,7 +29,11 @@ export function accountSchema(schema: Schema): Schema {
   if (!schema.properties) return schema;
   const fields = Object.entries(schema.properties).map(([name, field]) => {
     const group = groupOf[name];
-    return [name, { ...accountSchema(field), when: group && schema.properties?.[group] ? [group] : undefined }];
+    const widget = name === "signatureHtml" ? { "x-widget": "signature" } : {};
+    return [
+      name,
+      { ...accountSchema(field), ...widget, when: group && schema.properties?.[group] ? [group] : undefined },
+    ];
   });
   return { ...schema, properties: Object.fromEntries(fields), switchable: schema.default === undefined };
 }

@@ -1,6 +1,7 @@
 import { type ChangeEvent, useContext } from "react";
 import { SigningSecretInput } from "../../../../shared/editing";
-import { Field, Input, Select, TextArea, TimeZoneInput } from "../../../../shared/ui";
+import { SignatureEditor } from "../../../../shared/richtext";
+import { Field, FieldGroup, Input, Select, TextArea, TimeZoneInput } from "../../../../shared/ui";
 import { t } from "../texts";
 import { storesEmptyText } from "./draft";
 import { FormContext, type ValueProps } from "./formContext";
@@ -13,6 +14,13 @@ export function TextField(props: ValueProps<string> & { hideLabel?: boolean }) {
   const { errors } = useContext(FormContext);
   const hint = [schema.description, shapeOf(schema) === "json" && t("jsonHint")].filter(Boolean).join(" ");
   const optional = !required && !schema.writeOnly && !schema.when && schema.default === undefined;
+  if (schema["x-widget"] === "signature") {
+    return (
+      <FieldGroup label={label} hint={hint} optional={optional} error={errors[pointer]}>
+        <SignatureEditor label={label} html={props.value} onChange={({ html }) => props.onChange(html)} />
+      </FieldGroup>
+    );
+  }
   return (
     <Field label={label} hideLabel={hideLabel} hint={hint} optional={optional} error={errors[pointer]}>
       <Control {...props} />

@@ -2,7 +2,7 @@ import publicIcon from "icons/globe2.svg";
 import privateIcon from "icons/lock.svg";
 import { useId, useState } from "react";
 import { errorMessage, useServerNow } from "../../../../shared/api";
-import { type ChannelComposerProps, extensionOf } from "../../../../shared/channels";
+import { type ChannelComposerProps, extensionOf, type ReplyEditorProps } from "../../../../shared/channels";
 import { formatDateTime, formatRelative } from "../../../../shared/text";
 import { Banner, Button, Field, Icon, Select } from "../../../../shared/ui";
 import type { ConversationData } from "../model/conversationData";
@@ -18,8 +18,23 @@ const excerptLength = 80;
 const shortLimit = 1000;
 
 function useComposerProps({ id, channel, transcript }: ConversationData): ChannelComposerProps | undefined {
+  const { drafts } = useDesktop();
   const [draft, onChange] = useDraft(id);
-  return channel && { conversation: id, channel, messages: transcript?.messages ?? [], draft, onChange };
+  const isEditedElsewhere = () => drafts.isEditedElsewhere(id);
+  const messages = transcript?.messages ?? [];
+  return channel && { conversation: id, channel, messages, draft, onChange, isEditedElsewhere };
+}
+
+/** The channel's own editor for the reply, if it has one. */
+export function ChannelEditor({
+  data,
+  ...rest
+}: Pick<ReplyEditorProps, "settings" | "handle"> & { data: ConversationData }) {
+  const props = useComposerProps(data);
+  const { drafts } = useDesktop();
+  const { ReplyEditor } = extensionOf(data.channel);
+  if (!props || !ReplyEditor) return null;
+  return <ReplyEditor {...props} {...rest} attach={(files) => drafts.attach(data.id, files)} />;
 }
 
 /** The channel's notices and fields above the reply's text. */
@@ -51,8 +66,7 @@ export function ReplyFields({ data }: { data: ConversationData }) {
 /** The channel's parts below the reply's text. */
 export function ReplyFooter({ data }: { data: ConversationData }) {
   const props = useComposerProps(data);
-  const { ComposerFooter = ReplyLength } = extensionOf(data.channel);
-  return props ? <ComposerFooter {...props} /> : null;
+  return props ? <ReplyLength {...props} /> : null;
 }
 
 function Audience({ channel, messages, draft, onChange }: ChannelComposerProps) {

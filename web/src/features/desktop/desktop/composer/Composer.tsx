@@ -5,18 +5,28 @@ import noteIcon from "icons/lock.svg";
 import attachIcon from "icons/paperclip.svg";
 import consultIcon from "icons/people.svg";
 import sendIcon from "icons/send.svg";
-import { type ClipboardEvent, type KeyboardEvent, type Ref, useImperativeHandle, useRef, useState } from "react";
+import {
+  type ClipboardEvent,
+  type KeyboardEvent,
+  type Ref,
+  useEffect,
+  useImperativeHandle,
+  useRef,
+  useState,
+} from "react";
 import { flushSync } from "react-dom";
 import { events, useSession } from "../../../../shared/api";
+import type { ReplyEditorHandle } from "../../../../shared/channels";
 import { Banner, Button, Icon, IconButton, Tabs, useCommands } from "../../../../shared/ui";
-import { ReplyFields, ReplyFooter } from "../channel/ReplyFields";
+import { ChannelEditor, ReplyFields, ReplyFooter } from "../channel/ReplyFields";
 import { planReply } from "../channel/replying";
 import { t as channelText } from "../channel/texts";
+import { mayAutoFocus } from "../focus";
 import { composerKinds, type Refusal, tooLong } from "../model/composing";
 import { fileExtensions } from "../model/files";
 import { titleOf } from "../model/identity";
 import type { TextKind } from "../model/outgoing";
-import { fillPlaceholders, firstPlaceholder, placeholderValues } from "../model/placeholders";
+import { fillPlaceholders, firstPlaceholder, placeholder, placeholderValues } from "../model/placeholders";
 import type { Work } from "../model/work";
 import { shortcuts } from "../shortcuts";
 import { useDesktop, useDraft } from "../state/context";
@@ -54,6 +64,14 @@ export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHa
   const [refusal, setRefusal] = useState<Refusal>();
   const field = useTextField(text, (length) => setRefusal(tooLong(kind, length)));
 
+  const editor = useRef<ReplyEditorHandle>(null);
+  const [toolbarSlot, setToolbarSlot] = useState<HTMLElement | null>(null);
+  const focus = (selection?: Refusal["placeholder"]) => {
+    const formatted = editor.current?.reveal();
+    if (formatted) formatted.focus(selection && placeholder);
+    else field.focus(selection);
+  };
+
   const setText = (next: string) => {
     setRefusal(undefined);
     updateDraft({ kind, [kind]: next });
@@ -64,13 +82,20 @@ export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHa
   };
   const send = ({ allowPlaceholders = false } = {}) => {
     const reason = unsent.send(work, kind, allowPlaceholders);
-    field.focus(reason?.placeholder);
+    focus(reason?.placeholder);
     // Enter in the empty field after a refused paste keeps the explanation.
     if (reason || text || draft.attachments.length > 0) setRefusal(reason);
   };
   /** Puts text at the cursor, and selects the first placeholder so that typing replaces it. */
-  const insert = (added: string) => {
+  const insert = (inserted: string, isApart = false) => {
+    const formatted = editor.current?.reveal();
+    if (formatted) {
+      flushSync(() => setPicker(undefined));
+      formatted.insert(inserted, isApart);
+      return formatted.focus(placeholder);
+    }
     const { start, end } = field.selection();
+    const added = isApart && /\S/.test(text[start - 1] ?? "") ? ` ${inserted}` : inserted;
     const next = text.slice(0, start) + added + text.slice(end);
     flushSync(() => {
       setPicker(undefined);
@@ -78,16 +103,24 @@ export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHa
     });
     field.focus(firstPlaceholder(next) ?? { start: start + added.length, end: start + added.length });
   };
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an edit answers the refusal
+  useEffect(() => (editor.current ? setRefusal(undefined) : undefined), [text]);
   useImperativeHandle(handle, () => ({
-    insert: (added) => insert(/\S/.test(text[field.selection().start - 1] ?? "") ? ` ${added}` : added),
+    insert: (added) => insert(added, true),
   }));
 
-  const handleKey = (event: KeyboardEvent) => {
+  const takeKey = (event: Pick<KeyboardEvent, "key" | "ctrlKey" | "metaKey" | "shiftKey">, isAtLineStart: boolean) => {
     if (event.key === "Enter" && (event.ctrlKey || event.metaKey || !(event.shiftKey || entersLines))) send();
-    else if (event.key === "/" && /(^|\n)$/.test(text.slice(0, field.selection().start))) setPicker("slash");
-    else return;
-    event.preventDefault();
+    else if (event.key === "/" && isAtLineStart) setPicker("slash");
+    else return false;
+    return true;
   };
+  const handleKey = (event: KeyboardEvent) => {
+    if (takeKey(event, /(^|\n)$/.test(text.slice(0, field.selection().start)))) event.preventDefault();
+  };
+  /** The editor appears when a conversation opens, when its code has loaded, and when its tab is selected. */
+  const takesFocus = () =>
+    document.activeElement === field.ref.current || (mayAutoFocus() && !document.activeElement?.closest("[role=tab]"));
   const handlePaste = (event: ClipboardEvent) => {
     // Spreadsheets and word processors put a picture beside copied text; the text is what the agent means.
     const { files, types } = event.clipboardData;
@@ -106,8 +139,8 @@ export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHa
       icon: icons[each],
       shortcut: each === "consult" ? shortcuts.consult : shortcuts[each],
       run: () => {
-        switchTo(each);
-        field.focus();
+        flushSync(() => switchTo(each));
+        focus();
       },
     })),
     {
@@ -124,6 +157,8 @@ export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHa
   ]);
 
   const values = placeholderValues(data, user.name);
+  const label = t(`kind.${kind}`);
+  const prompt = data.item ? t("placeholder.task") : t(`placeholder.${kind}`, { name: titleOf(data) });
   const tabs = kinds.map((each) => ({
     id: each,
     label: (
@@ -150,12 +185,19 @@ export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHa
       )}
       <Tabs label={t("messageKind")} tabs={tabs} selected={kind} onSelect={switchTo}>
         {isReply && <ReplyFields data={data} />}
+        {isReply && (
+          <ChannelEditor
+            data={data}
+            handle={editor}
+            settings={{ label, placeholder: prompt, onKey: takeKey, takesFocus, toolbarSlot }}
+          />
+        )}
         <textarea
           ref={field.ref}
           rows={2}
           dir="auto"
-          aria-label={t(`kind.${kind}`)}
-          placeholder={data.item ? t("placeholder.task") : t(`placeholder.${kind}`, { name: titleOf(data) })}
+          aria-label={label}
+          placeholder={prompt}
           value={text}
           onKeyDown={handleKey}
           onPaste={handlePaste}
@@ -197,6 +239,7 @@ export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHa
               }}
             />
           )}
+          <div ref={setToolbarSlot} className="composer-formats" />
           <span className="composer-hint truncate">{t(entersLines ? "keysForLines" : "keysForSending")}</span>
           <Button
             variant={plan?.isPublic ? "danger" : isReply ? "primary" : "secondary"}
@@ -216,7 +259,7 @@ export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHa
         onChange={({ target }) => {
           drafts.attach(id, [...(target.files ?? [])]);
           target.value = "";
-          field.focus();
+          focus();
         }}
       />
     </div>

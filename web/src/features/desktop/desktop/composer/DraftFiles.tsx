@@ -1,6 +1,7 @@
 import fileIcon from "icons/file-earmark-text.svg";
 import removeIcon from "icons/x.svg";
 import type { ReactNode } from "react";
+import { pictureSource } from "../../../../shared/channels";
 import { isImage, storedFileAddress, useImageSource } from "../../../../shared/conversation";
 import { Banner, Button, Icon, Spinner } from "../../../../shared/ui";
 import { useDraft } from "../state/context";
@@ -8,7 +9,9 @@ import { t } from "../texts";
 
 /** The files of the next reply, and the reason why one could not be attached. */
 export function DraftFiles({ conversation }: { conversation: string }) {
-  const [{ attachments, uploads, fileError }, update] = useDraft(conversation);
+  const [{ attachments, uploads, fileError, options }, update] = useDraft(conversation);
+  // A picture within the text is removed there.
+  const listed = attachments.filter(({ url }) => !options?.mail?.html?.includes(`src="${pictureSource(url)}"`));
   const dismiss = (
     <Button size="small" variant="ghost" onClick={() => update({ fileError: undefined })}>
       {t("dismiss")}
@@ -16,9 +19,9 @@ export function DraftFiles({ conversation }: { conversation: string }) {
   );
   return (
     <>
-      {attachments.length + uploads.length > 0 && (
+      {listed.length + uploads.length > 0 && (
         <ul className="composer-files" aria-label={t("attachedFiles")}>
-          {attachments.map(({ name, url, contentType }) => (
+          {listed.map(({ name, url, contentType }) => (
             <FileChip
               key={url}
               name={name}

@@ -13,7 +13,7 @@ interface Selection {
 /** Gives the composer the focus if it was lost because the focused button has disappeared. */
 export function recoverFocus(): void {
   if (document.activeElement !== document.body || !mayAutoFocus()) return;
-  document.querySelector<HTMLElement>(".composer textarea")?.focus();
+  document.querySelector<HTMLElement>(".composer :is(.rich-text, textarea)")?.focus();
 }
 
 /** Puts the cursor at the end of a text area as it appears, so that no key press is lost when it replaces another. */

@@ -1,7 +1,7 @@
 import { textFields } from "../../../../shared/text";
 import { type ConversationData, nameOf } from "./conversationData";
 
-const placeholder = /\{\{([^{}\n]{1,100})\}\}/g;
+export const placeholder = /\{\{([^{}\n]{1,100})\}\}/g;
 
 /** Returns the values of the placeholders of standard responses. Visitors are addressed by the name that they gave. */
 export function placeholderValues(data: ConversationData, agentName: string): Map<string, string> {

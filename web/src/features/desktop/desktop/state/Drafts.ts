@@ -1,6 +1,6 @@
 import { api, errorMessage, randomId } from "../../../../shared/api";
-import type { ConversationChannel } from "../../../../shared/api/generated";
-import { extensionOf } from "../../../../shared/channels";
+import type { Attachment, ConversationChannel } from "../../../../shared/api/generated";
+import { optionsForText } from "../../../../shared/channels";
 import { SavedValues, Store } from "../../../../shared/state";
 import { planReply } from "../channel/replying";
 import { type Draft, emptyDraft } from "../model/composing";
@@ -13,8 +13,6 @@ import { t } from "../texts";
 export class Drafts {
   private readonly saved: SavedValues<Draft>;
   private readonly stores = new Map<string, Store<Draft>>();
-  /** Drafts that another tab has changed since this tab last used them. */
-  private readonly newer = new Map<string, Draft>();
   private readonly editedElsewhere = new Set<string>();
 
   constructor(
@@ -27,24 +25,14 @@ export class Drafts {
     }
   }
 
-  /**
-   * Follows the user's other tabs, and returns the function that stops it. Their changes show at once, unless the
-   * channel also stores drafts on the server: an idle tab would save stale text there, so it waits for the focus.
-   */
+  /** Follows the user's other tabs, and returns the function that stops it. Their changes show at once. */
   start(): () => void {
-    const stopWatching = this.saved.watch((conversation, draft) => {
-      this.newer.set(conversation, draft ?? emptyDraft);
+    return this.saved.watch((conversation, draft) => {
       this.editedElsewhere.add(conversation);
-      if (!extensionOf(this.channelOf(conversation)).clearDraft) this.adoptNewer(conversation);
+      const store = this.of(conversation);
+      const { uploads, fileError } = store.get();
+      store.set({ ...emptyDraft, ...draft, uploads, fileError });
     });
-    const adoptAll = () => {
-      for (const conversation of this.newer.keys()) this.adoptNewer(conversation);
-    };
-    addEventListener("focus", adoptAll);
-    return () => {
-      stopWatching();
-      removeEventListener("focus", adoptAll);
-    };
   }
 
   of(conversation: string): Store<Draft> {
@@ -59,65 +47,60 @@ export class Drafts {
   }
 
   update(conversation: string, change: Partial<Draft>): void {
-    this.adoptNewer(conversation);
     this.editedElsewhere.delete(conversation);
     const store = this.of(conversation);
-    store.set({ ...store.get(), ...change });
+    const draft = store.get();
+    const options = "options" in change ? change.options : optionsForText(draft, change.reply ?? draft.reply);
+    store.set({ ...draft, ...change, options });
     this.saved.write(conversation, store.get());
   }
 
   /** Adds text on a line of its own, and selects its tab. */
   append(conversation: string, kind: TextKind, text: string): void {
-    this.adoptNewer(conversation);
     if (text) this.update(conversation, { kind, [kind]: joinLines(this.of(conversation).get()[kind], text) });
   }
 
   discard(conversation: string): void {
     this.stores.get(conversation)?.set(emptyDraft);
     this.stores.delete(conversation);
-    this.newer.delete(conversation);
     this.editedElsewhere.delete(conversation);
     this.saved.delete(conversation);
   }
 
-  /** Uploads files for the next reply. It continues when the agent turns to another conversation. */
-  attach(conversation: string, files: readonly File[]): void {
+  /** Uploads files for the next reply, and returns those that were added. It continues in the background. */
+  async attach(conversation: string, files: readonly File[]): Promise<Attachment[]> {
     this.update(conversation, { fileError: undefined });
     const channel = this.channelOf(conversation);
     const limits = channel && planReply(channel, this.of(conversation).get().options).limits;
+    const started: Promise<Attachment[]>[] = [];
     for (const file of files) {
       const { attachments, uploads } = this.of(conversation).get();
       const fileError = fileRefusal(file, attachments.length + uploads.length, limits);
       if (fileError) this.update(conversation, { fileError });
-      else this.upload(conversation, file);
+      else started.push(this.upload(conversation, file));
     }
+    return (await Promise.all(started)).flat();
   }
 
-  private adoptNewer(conversation: string): void {
-    const draft = this.newer.get(conversation);
-    if (!draft) return;
-    this.newer.delete(conversation);
-    const store = this.of(conversation);
-    const { uploads, fileError } = store.get();
-    store.set({ ...emptyDraft, ...draft, uploads, fileError });
-  }
-
-  private async upload(conversation: string, file: File): Promise<void> {
+  private async upload(conversation: string, file: File): Promise<Attachment[]> {
     const store = this.of(conversation);
     const upload = { id: randomId(), name: file.name };
     this.update(conversation, { uploads: [...store.get().uploads, upload] });
     const finish = (change: Partial<Draft>) => {
       const { uploads } = store.get();
       // The agent may have removed the file, or closed the conversation, in the meantime.
-      if (!uploads.includes(upload)) return;
+      if (!uploads.includes(upload)) return false;
       this.update(conversation, { ...change, uploads: uploads.filter((each) => each !== upload) });
+      return true;
     };
     try {
       const request = { path: { id: conversation }, query: { name: file.name }, body: file };
       const { name, contentType, url } = await api.post("/conversations/{id}/files", request);
-      finish({ attachments: [...store.get().attachments, { name, contentType, url }] });
+      const added = [{ name, contentType, url }];
+      return finish({ attachments: [...store.get().attachments, ...added] }) ? added : [];
     } catch (error) {
       finish({ fileError: t("uploadFailed", { name: file.name, reason: errorMessage(error) }) });
+      return [];
     }
   }
 }

@@ -1,5 +1,6 @@
 import clockIcon from "icons/clock.svg";
 import { connectionState, isDegraded } from "../../../../shared/api";
+import { withEarlierReply } from "../../../../shared/channels";
 import { Bubble } from "../../../../shared/conversation";
 import { useStore } from "../../../../shared/state";
 import { Button, Icon } from "../../../../shared/ui";
@@ -48,8 +49,11 @@ function Failure({ entry }: { entry: Outgoing }) {
   const edit = () => {
     const draft = drafts.of(conversation).get();
     const attachments = [...entry.attachments, ...draft.attachments];
-    drafts.update(conversation, { kind, [kind]: joinLines(text, draft[kind]), attachments });
-    if (entry.options) drafts.update(conversation, { options: restoredOptions(entry.options, draft) });
+    const options = entry.options ? { options: restoredOptions(entry.options, draft) } : {};
+    const restored = entry.options?.mail
+      ? withEarlierReply(draft, { ...entry, reply: text })
+      : { [kind]: joinLines(text, draft[kind]), attachments, ...options };
+    drafts.update(conversation, { kind, ...restored });
     outbox.remove(key);
   };
   return (

@@ -1,9 +1,10 @@
 import downIcon from "icons/arrow-down.svg";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { errorMessage, useAction } from "../../../../shared/api";
+import { ReadingContext } from "../../../../shared/channels";
 import { placeSummaries } from "../../../../shared/conversation";
 import { useCall } from "../../../../shared/phone";
-import { useStore } from "../../../../shared/state";
+import { useLatest, useStore } from "../../../../shared/state";
 import { Banner, Button, ErrorState, Skeleton, toastError, usePageIsVisible } from "../../../../shared/ui";
 import { t as callText } from "../call/texts";
 import { isWritten } from "../model/conversationData";
@@ -13,6 +14,7 @@ import type { Work } from "../model/work";
 import { useDesktop } from "../state/context";
 import { t } from "../texts";
 import { ThreadEntry } from "./ThreadEntry";
+import { useMailThread } from "./useMailThread";
 import "./Thread.css";
 
 /** Within this distance of the end, the thread follows new messages and counts them as read. */
@@ -36,14 +38,17 @@ export function Thread({ work }: { work: Work }) {
   const older = useAction(async () => live?.loadOlder().catch(toastError));
 
   const scroller = useRef<HTMLDivElement>(null);
-  const [isAtEnd, setAtEnd] = useState(true);
+  const mail = useMailThread(work, scroller);
+  const [isChatAtEnd, setAtEnd] = useState(true);
+  const isAtEnd = mail?.isAtEnd ?? isChatAtEnd;
   const scrollToEnd = () => scroller.current?.scrollTo({ top: 0 });
+  const showOwn = useLatest(mail?.showOwn ?? scrollToEnd);
   const newestOwn = outgoing.filter(({ conversation }) => conversation === id).at(-1)?.key;
   useLayoutEffect(() => {
-    if (newestOwn) scroller.current?.scrollTo({ top: 0 });
-  }, [newestOwn]);
+    if (newestOwn) showOwn();
+  }, [newestOwn, showOwn]);
 
-  const isReading = usePageIsVisible() && isAtEnd;
+  const isReading = usePageIsVisible() && isAtEnd && (mail?.canMark ?? true);
   useEffect(() => {
     if (isReading) live?.markSeen(!!segment && segment.role !== "consult");
   });
@@ -51,13 +56,13 @@ export function Thread({ work }: { work: Work }) {
   const { transcript, transcriptError, notesError, conversation } = data;
   const lastReply = transcript?.messages.filter(({ agent }) => agent === me).at(-1)?.number;
   return (
-    <div className="thread">
+    <div className="thread" data-mail={mail && ""}>
       <div
         ref={scroller}
         className="thread-scroller"
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard user must be able to scroll the thread
         tabIndex={0}
-        onScroll={({ currentTarget }) => setAtEnd(currentTarget.scrollTop > -nearEndPixels)}
+        onScroll={mail?.onScroll ?? (({ currentTarget }) => setAtEnd(currentTarget.scrollTop > -nearEndPixels))}
       >
         <div className="thread-content">
           {transcript?.olderCursor && (
@@ -67,15 +72,17 @@ export function Thread({ work }: { work: Work }) {
           )}
           {transcript ? (
             <div className="thread-log" role="log" aria-label={t("messages")}>
-              {entries.map((entry, index) => (
-                <ThreadEntry
-                  key={entry.key}
-                  entry={entry}
-                  data={data}
-                  isGrouped={continuesGroup(entries[index - 1], entry, me)}
-                  lastReply={lastReply}
-                />
-              ))}
+              <ReadingContext.Provider value={mail?.reading}>
+                {entries.map((entry, index) => (
+                  <ThreadEntry
+                    key={entry.key}
+                    entry={entry}
+                    data={data}
+                    isGrouped={continuesGroup(entries[index - 1], entry, me)}
+                    lastReply={lastReply}
+                  />
+                ))}
+              </ReadingContext.Provider>
             </div>
           ) : transcriptError === undefined ? (
             <Skeleton />
@@ -97,7 +104,7 @@ export function Thread({ work }: { work: Work }) {
           variant={unread > 0 ? "primary" : "secondary"}
           className="thread-jump"
           icon={downIcon}
-          onClick={scrollToEnd}
+          onClick={mail?.showReceived ?? scrollToEnd}
         >
           {unread > 0 ? t("newMessages", { count: unread }) : t("jumpToLatest")}
         </Button>

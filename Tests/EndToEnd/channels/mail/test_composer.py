@@ -1,0 +1,168 @@
+"""The mail composer's editor, pictures, drafts and recipients."""
+
+import base64
+
+from playwright.sync_api import expect
+
+from support.browser import assert_accessible
+from support.desktop_page import DesktopPage
+from support.held_requests import HeldRequests
+from support.images import png
+from support.json_server import JsonServer, Reply
+from support.mail_page import MailPage
+from support.mail_replies import ZOE, orders_mailbox, serve
+from support.providers.mail import html_of, pictures_of, text_of
+from support.waiting import until
+
+mailbox = orders_mailbox()
+DEPOT = "depot@carrier.example"
+
+
+def picture(shade):
+    return {"name": f"shot-{shade}.png", "mimeType": "image/png", "buffer": png(shade)}
+
+
+def test_pasted_html_keeps_its_formatting_but_runs_and_loads_nothing(people, mailbox):
+    mail = MailPage.of(people, serve(mailbox, quoteHistory=False))
+    with JsonServer() as remote:
+        remote.respond = lambda _: Reply(png(1))
+        mail.paste(
+            html=f"""<style>@import "{remote.url}/sheet";</style><link rel="stylesheet" href="{remote.url}/link">
+            <b style="font-weight:normal"><div><span style="font-weight:700;
+            background:url({remote.url}/paper)">Bold</span>
+            <a href="javascript:window.wasRun=1">run</a><script>window.wasRun = 1</script></div>
+            <img src="{remote.url}/photo" onerror="window.wasRun = 1"><iframe src="{remote.url}/frame"></iframe>
+            <table><tr><td>Lamp</td><td>49</td></tr></table>
+            <div><img src="data:image/png;base64,{base64.b64encode(png(2)).decode()}"></div></b>"""
+        )
+        expect(mail.page.get_by_text("Pictures from other places were left out")).to_be_visible()
+        mail.expect_saved()
+        mail.send()
+
+        [sent] = mailbox.expect(1)
+        assert remote.requests == [] and mail.page.evaluate("window.wasRun") is None
+    assert html_of(sent).startswith("<div><b>Bold</b> run</div>") and "<div>Lamp 49</div>" in html_of(sent)
+    assert pictures_of(sent) == [png(2)] and remote.url not in html_of(sent)
+
+
+def test_pictures_are_dropped_chosen_and_deleted_and_undo_brings_them_back(people, mailbox):
+    mail = MailPage.of(people, serve(mailbox, quoteHistory=False))
+    upload = HeldRequests(mail.page, "**/files?name=shot-1.png")
+    mail.write("Middle")
+    mail.choose_picture(picture(1))
+    mail.write("End")
+    mail.desktop.act("Send")
+    expect(mail.composer.get_by_role("alert")).to_contain_text("upload")
+    upload.release()
+    mail.drop(picture(2), {"name": "label.txt", "mimeType": "text/plain", "buffer": b"label"})
+    mail.editor.press("End")
+    mail.paste(picture(3))
+    mail.paste(picture(4) | {"buffer": b"not a picture"})
+    expect(mail.composer).to_contain_text("shot-4.png")
+    expect(mail.editor.locator("img[alt^=shot]")).to_have_count(3)
+    mail.expect_saved()
+
+    mail.editor.press("Backspace")
+    mail.editor.press("Control+a")
+    mail.editor.press("Delete")
+    expect(mail.editor).to_have_text("")
+    mail.editor.press("Control+z")
+    mail.format("Undo")
+    expect(mail.editor.locator("img[alt^=shot]")).to_have_count(3)
+    mail.editor.press("Control+Shift+z")
+    expect(mail.composer.locator(".composer-files li")).to_have_text(["label.txt"])
+    mail.send()
+
+    [sent] = mailbox.expect(1)
+    assert text_of(sent) == "[shot-2.png]Middle[shot-1.png]End"
+    assert (pictures_of(sent), sent.sent.files) == ([png(2), png(1)], [b"label"])
+
+
+def test_a_formatted_draft_survives_a_reload_agrees_across_tabs_and_leaves_with_the_end(people, mailbox):
+    agent = serve(mailbox, quoteHistory=False)
+    first = MailPage.of(people, agent)
+    second = MailPage(DesktopPage(first.page.context.new_page()))
+    second.page.goto(first.page.url)
+    expect(second.editor).to_be_visible()
+
+    first.paste(html="<b>One</b>")
+    first.paste(picture(1))
+    first.expect_saved()
+    expect(second.editor.locator("b").first).to_have_text("One")
+    second.write(" two")
+    expect(first.editor).to_have_text("One two")
+    first.page.reload()
+    expect(first.editor.get_by_alt_text("shot-1.png")).to_have_js_property("naturalWidth", 8)
+    until(lambda: "two" in agent.user.api.get(f"{agent.path}/mail-draft")["text"], "the draft on the server")
+    elsewhere = MailPage.of(people, agent)
+    expect(elsewhere.editor.locator("b").first).to_have_text("One")
+    elsewhere.page.close()
+
+    first.desktop.act("End")
+    first.page.get_by_role("dialog").get_by_role("button", name="Send and end").click()
+
+    [sent] = mailbox.expect(1)
+    assert html_of(sent).startswith("<div><b>One") and pictures_of(sent) == [png(1)]
+    assert text_of(sent) == "One[shot-1.png] two"
+    expect(second.desktop.state).to_have_text("Ended")
+    expect(second.desktop.conversation.get_by_label("Your unsent draft")).to_have_count(0)
+
+
+def test_a_standard_response_is_formatted_and_its_placeholder_must_be_filled(centre, people, mailbox):
+    centre.standard_response("Refund", "We refund **{{amount}}** today.")
+    mail = MailPage.of(people, serve(mailbox, quoteHistory=False))
+
+    mail.write("Hello\n/")
+    mail.desktop.search_responses("Refund")
+    mail.desktop.insert_response("Refund")
+    mail.editor.press("End")
+    mail.editor.press("Control+Enter")
+    expect(mail.composer).to_contain_text("Fill in {{amount}}")
+    mail.write("49")
+    mail.page.keyboard.press("Alt+n")
+    mail.page.keyboard.type("A note")
+    mail.page.keyboard.press("Alt+r")
+    expect(mail.editor).to_be_focused()
+    mail.send()
+
+    assert html_of(mailbox.expect(1)[0]) == "<div>Hello</div><div>We refund <b>49</b> today.</div>"
+
+
+def test_the_agent_can_write_while_the_editor_has_not_loaded(people, mailbox):
+    agent, held = serve(mailbox, quoteHistory=False), []
+    page = people.signed_in(agent.user, "about:blank")
+    page.route("**/app-Editor-*.js", lambda route: held.append(route))
+    page.goto(f"/desktop/{agent.conversation}")
+    mail = MailPage(DesktopPage(page))
+    expect(mail.field("To")).to_have_value(ZOE)
+
+    page.keyboard.type("Before ")
+    held[0].continue_()
+    expect(mail.editor).to_be_focused()
+    mail.send("and after")
+
+    assert text_of(mailbox.expect(1)[0]) == "Before and after"
+
+
+def test_recipients_are_completed_and_a_sent_mail_is_forwarded(centre, other_centre, people, mailbox):
+    centre.customer("Déborah Lind", emails=[centre.email("lind")])
+    other_centre.customer("Deborah Other", emails=[other_centre.email("other")])
+    agent = serve(mailbox, quoteHistory=False)
+    agent.reply("", mail={"html": "<b>Where is it?</b>", "to": [DEPOT]})
+    mailbox.expect(1)
+    until(lambda: agent.user.api.get(f"{agent.path}/customer-search", q="debor")["items"], "the customer's index")
+    mail = MailPage.of(people, agent)
+
+    mail.respond("Forward")
+    expect(mail.field("To")).to_be_focused()
+    mail.page.keyboard.type("debor")
+    expect(mail.completions).to_have_text([f"{centre.email('lind')} Déborah Lind"])
+    assert_accessible(mail.page)
+    mail.page.keyboard.press("Enter")
+    mail.page.keyboard.type("carr")
+    mail.completions.filter(has_text=DEPOT).click()
+    mail.send()
+
+    forward = mailbox.expect(2)[1]
+    assert (forward.envelope.rcpt_tos, forward["Subject"]) == ([centre.email("lind"), DEPOT], "Fwd: Re: My order")
+    assert "Forwarded message" in text_of(forward) and "<b>Where is it?</b>" in html_of(forward)

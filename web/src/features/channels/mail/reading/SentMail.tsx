@@ -1,0 +1,54 @@
+import { useState } from "react";
+import { api } from "../../../../shared/api";
+import type { OutgoingMail } from "../../../../shared/api/generated";
+import type { ReplyDraft } from "../../../../shared/channels";
+import { MailFrame, type ShownHtml, TextContent } from "../../../../shared/conversation";
+import { htmlOfText } from "../../../../shared/richtext";
+import { type Action, followingUp, forwarding } from "../composer/responding";
+import { t } from "../texts";
+import { MailCard, type MailProps } from "./MailCard";
+import { MailFiles } from "./MailFiles";
+import { ResponseButtons } from "./ResponseButtons";
+import { useMailBody } from "./useMailBody";
+
+/** `mail` is absent until the server has fixed the recipients. */
+type SentMailProps = MailProps & { mail?: OutgoingMail };
+
+function readBody(id: string, { number }: OutgoingMail, signal?: AbortSignal) {
+  return api.get("/conversations/{id}/sent-mail", { path: { id }, query: { number }, signal });
+}
+
+export function SentMail(props: SentMailProps) {
+  const { conversation, mail } = props;
+  const changeFor = async (sent: OutgoingMail, action: Action) => {
+    if (action !== "forward") return (draft: ReplyDraft) => followingUp(draft, sent, action);
+    const html = sent.isFormatted ? (await readBody(conversation, sent)).html : undefined;
+    return (draft: ReplyDraft) => forwarding(draft, sent, { ...props, html });
+  };
+  const buttons = mail && <ResponseButtons conversation={conversation} changeFor={(each) => changeFor(mail, each)} />;
+  return (
+    <MailCard {...props} headers={mail?.heading ?? {}} buttons={buttons}>
+      <Content {...props} />
+    </MailCard>
+  );
+}
+
+function Content({ conversation, mail, text, attachments }: SentMailProps) {
+  const [shown, setShown] = useState<ShownHtml>();
+  const read = mail?.isFormatted ? (signal: AbortSignal) => readBody(conversation, mail, signal) : undefined;
+  // A redaction changes the text or the files.
+  const { ref, body, failure } = useMailBody([text, attachments], read);
+  const signature = body?.signatureHtml ?? htmlOfText(mail?.signature ?? "");
+  const html = body && (body.html ?? htmlOfText(text)) + (signature && `<br>${signature}`);
+  const formatted = html ? shown : undefined;
+  return (
+    <div ref={ref} className="mail-content">
+      {!formatted && <TextContent text={text} />}
+      {!formatted && mail?.signature && <p className="mail-aside">{mail.signature}</p>}
+      {html && <MailFrame key={html} body={{ html, images: body.images }} onShown={setShown} />}
+      {failure}
+      {mail?.heading.action === "forward" && <p className="mail-aside">{t("includesOriginal")}</p>}
+      <MailFiles {...{ conversation, attachments, body }} awaitsHtml={!!read && !body && !failure} shown={formatted} />
+    </div>
+  );
+}

@@ -1,0 +1,44 @@
+// The editor's HTML has a `div` for each line, as in most mail programs. This file needs no editor library.
+
+const entities: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
+
+export function escaped(text: string): string {
+  return text.replace(/[&<>"]/g, (character) => entities[character] ?? "");
+}
+
+/** Escapes text, and keeps its runs of spaces from collapsing. */
+export function spaced(text: string): string {
+  return escaped(text).replace(/ (?= )/g, "\u00a0");
+}
+
+/** Wraps the markup of one line. An empty line needs a break to have a height. */
+export function lineMarkup(content: string): string {
+  const end = content === "" || content.endsWith("<br>") ? "<br>" : "";
+  return `<div dir="auto">${content.replace(/^ /, "\u00a0")}${end}</div>`;
+}
+
+export function htmlOfText(text: string): string {
+  const lines = text === "" ? [] : text.split(/\r\n?|\n/);
+  return lines.map((line) => lineMarkup(spaced(line))).join("");
+}
+
+/** Returns the address for what a user has entered as a link, or nothing if it could run or is no address. */
+export function linkAddress(entered: string): string | undefined {
+  const text = entered.trim();
+  if (/[\s\p{Cc}]/u.test(text)) return undefined;
+  if (/^(https?:\/\/|mailto:|tel:)./i.test(text)) return text;
+  if (/^[^@/:]+@[^@/:]+\.[^@/:]+$/.test(text)) return `mailto:${text}`;
+  return /^[\p{L}\d-]+(\.[\p{L}\d-]+)+(:\d+)?([/?#].*)?$/u.test(text) ? `https://${text}` : undefined;
+}
+
+/**
+ * Prepares foreign HTML for the parser. The page's policy refuses styles even in a document that is never shown, so
+ * `style` attributes get another name. Paragraphs that had margins get an empty line between them.
+ */
+export function withoutStyles(html: string): string {
+  return html
+    .replace(/<style\b[\s\S]*?(<\/style\s*>|$)/gi, "")
+    .replace(/<(base|link|meta)\b[^<>]*>/gi, "")
+    .replace(/<\/p>\s*(?=<p[\s>])(?!<p[^<>]*(Mso|margin(-top)?: *0(?![.\d])))/gi, "</p><div><br></div>")
+    .replace(/<[a-z][^<>]*>/gi, (tag) => tag.replace(/\sstyle\s*=/gi, " data-style="));
+}

@@ -1,0 +1,25 @@
+import { defineTexts } from "../text";
+
+export const t = defineTexts({
+  formatting: "Formatting",
+  bold: "Bold",
+  italic: "Italic",
+  underline: "Underline",
+  bullets: "Bulleted list",
+  numbers: "Numbered list",
+  quote: "Quote",
+  link: "Link",
+  picture: "Insert picture",
+  undo: "Undo",
+  redo: "Redo",
+  linkAddress: "Link address",
+  linkHint: "A web address, an email address, or tel: and a number.",
+  linkInvalid: "This is not a web address, an email address or a phone number.",
+  applyLink: "Apply",
+  removeLink: "Remove link",
+  cancel: "Cancel",
+  tooLong: "The text would have more than {limit} characters, so nothing was added.",
+  picturesLeftOut: "Pictures from other places were left out. Copy each picture by itself, or insert its file.",
+  logoUnreadable: "{name} cannot be read as a picture.",
+  logoTooLarge: "{name} is too detailed for a signature. Use a simpler or smaller picture.",
+} as const);
