@@ -4,6 +4,7 @@ import AppCore
 package enum MessageStore: Feature {
     package static let name = "messaging"
     package static let isRequired = true
+    package static let permissions = [Permission.redactMessages]
     package static let fileTables = ["files"]
     package static let migrations = [
         """

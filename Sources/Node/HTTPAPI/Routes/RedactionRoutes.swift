@@ -10,6 +10,7 @@ enum RedactionRoutes {
     static let pageLength = 50
     static let cursor = Route.QueryParameter(name: "cursor", schema: .identifier, note: "The last page's nextCursor.")
 
+    private static let officers: [Role] = [.admin, .compliance, .supervisor]
     private static let path = "\(Route.base)/conversations/{id}/redactions"
     private static let parts: [Schema.Field] = [
         .optional("message", .integer(1...Int64.max), "The message's number."),
@@ -26,12 +27,12 @@ enum RedactionRoutes {
     static let routes: [Route] = [
         Route(
             method: "POST", template: path, summary: "Redact a message or a file for good",
-            roles: [.admin, .compliance, .supervisor], body: .json(.object("RedactionInput", parts)),
+            roles: officers + [.agent], body: .json(.object("RedactionInput", parts)),
             answers: [.init(status: 200, note: "It is redacted. A repetition changes nothing.", schema: redaction)],
             handler: redact),
         Route(
             method: "GET", template: path, summary: "List a conversation's redactions",
-            roles: [.admin, .compliance, .supervisor, .integration],
+            roles: officers + [.integration],
             answers: [.init(status: 200, note: "All of them, oldest first.", schema: .page(redaction))], handler: list),
         Route(
             method: "GET", template: "\(Route.base)/redactions", summary: "List the redactions of all conversations",
@@ -43,7 +44,7 @@ enum RedactionRoutes {
     private static func redact(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         try services.require(.v25, for: "redactions")
         let part = try part(in: request.body)
-        let view = try await conversation(request, services)
+        let view = try await redactable(request, services)
         let redactor = Redactor(services.system)
         do {
             let isRepetition = view.transcript?.redactions.contains { $0.part == part } == true
@@ -102,6 +103,17 @@ enum RedactionRoutes {
         let (views, next) = try await Redactor(services.system)
             .conversations(after: request.query["cursor"] ?? "", limit: pageLength)
         return page(views.filter { request.principal.sees(division: $0.work.division) }, next: next, services)
+    }
+
+    private static func redactable(_ request: APIRequest, _ services: APIServices) async throws -> ConversationView {
+        guard request.principal.roles.isDisjoint(with: officers) else {
+            return try await conversation(request, services)
+        }
+        let view = try await ConversationAccess.view(request, services)
+        guard request.principal.agentRights.redacts else {
+            throw Problem.forbidden("You may not redact messages. Ask a supervisor")
+        }
+        return view
     }
 
     private static func conversation(_ request: APIRequest, _ services: APIServices) async throws -> ConversationView {

@@ -10,11 +10,14 @@ struct AgentRights: Sendable {
     let readsHistory: Bool
     /// Creates, changes and corrects the customer of a conversation that the agent handles.
     let editsCustomers: Bool
+    /// Redacts in the conversations that the agent has or had.
+    let redacts: Bool
     private let shared: [String]
 
     init(among roles: [String]) {
         readsHistory = roles.contains("agent.history")
         editsCustomers = roles.contains("agent.customers")
+        redacts = roles.contains("agent.redact")
         shared = roles.filter { $0.hasPrefix(Self.sharePrefix) }.map { String($0.dropFirst(Self.sharePrefix.count)) }
     }
 

@@ -43,6 +43,8 @@ package struct Permission: Sendable {
     package static let searchConversations = optionalForAgents("conversations.search")
     package static let shareConversations = optionalForAgents("conversations.share")
     package static let editCustomers = optionalForAgents("customers.edit")
+    package static let redactMessages = Permission(
+        "messages.redact", roles: [.admin, .supervisor, .compliance], optionalRoles: [.agent], isEmbeddable: true)
     static let moveTestClock = Permission("testClock.move", roles: [.admin])
 
     private static func optionalForAgents(_ id: String) -> Permission {
@@ -74,7 +76,9 @@ package struct Principal: Codable, Sendable, Hashable {
 
     /// The roles of the user's tokens, with the rights that the cluster adds to the role agent.
     var tokenRoles: [String] {
-        let rights = [has(.editCustomers) ? "agent.customers" : nil, lookUpRight].compactMap(\.self)
+        let rights = [
+            has(.editCustomers) ? "agent.customers" : nil, has(.redactMessages) ? "agent.redact" : nil, lookUpRight,
+        ].compactMap(\.self)
         return clusterRoles.map(\.rawValue) + (clusterRoles.contains(.agent) ? rights : [])
     }
 
