@@ -1,24 +1,32 @@
 """A TCP relay that a test can cut, to take the network away from one client."""
 
 import contextlib
+import queue
 import socket
 import threading
 import time
+from collections.abc import Iterator
 from typing import Self
 
 from support.ports import new_client_address, reserve_port
 
 
 class Relay:
-    """Forwards connections from `url` to a port on loopback, and records what the clients send in `sent`."""
+    """Forwards connections from `url` to a port on loopback, and records what the clients send in `sent`.
 
-    def __init__(self, target_port: int, source: str | None = None, bytes_per_second: int | None = None) -> None:
+    `latency` adds this many seconds to each round trip.
+    """
+
+    def __init__(
+        self, target_port: int, source: str | None = None, bytes_per_second: int | None = None, latency: float = 0
+    ) -> None:
         self.port = reserve_port()
         self.url = f"http://127.0.0.1:{self.port}"
         self.sent = bytearray()
         self._target = ("127.0.0.1", target_port)
         self._source = (source or new_client_address(), 0)
         self._rate = bytes_per_second
+        self._delay = latency / 2
         self._lock = threading.Lock()
         self._connections: set[socket.socket] = set()
         self._is_cut = True
@@ -56,24 +64,44 @@ class Relay:
                 if self._is_cut:
                     return
                 self._connections.add(client)
-            responses = threading.Thread(target=_copy, args=(server, client, bytearray(), self._rate), daemon=True)
+            responses = threading.Thread(target=self._copy, args=(server, client, bytearray()), daemon=True)
             responses.start()
-            _copy(client, server, self.sent, self._rate)
+            self._copy(client, server, self.sent)
             responses.join()
             with self._lock:
                 self._connections.remove(client)
 
+    def _copy(self, source: socket.socket, sink: socket.socket, record: bytearray) -> None:
+        with contextlib.suppress(OSError):
+            sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            for data in _delayed(_read(source), self._delay) if self._delay else _read(source):
+                record += data
+                sink.sendall(data)
+                if self._rate:
+                    time.sleep(len(data) / self._rate)
+        _shut_down(source)
+        _shut_down(sink)
 
-def _copy(source: socket.socket, sink: socket.socket, record: bytearray, bytes_per_second: int | None) -> None:
+
+def _read(source: socket.socket) -> Iterator[bytes]:
     with contextlib.suppress(OSError):
-        sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         while data := source.recv(65536):
-            record += data
-            sink.sendall(data)
-            if bytes_per_second:
-                time.sleep(len(data) / bytes_per_second)
-    _shut_down(source)
-    _shut_down(sink)
+            yield data
+
+
+def _delayed(pieces: Iterator[bytes], seconds: float) -> Iterator[bytes]:
+    """Holds back each piece from the moment of its arrival, so that the delays do not add up."""
+    arrived: queue.SimpleQueue[tuple[float, bytes] | None] = queue.SimpleQueue()
+
+    def receive() -> None:
+        for piece in pieces:
+            arrived.put((time.monotonic() + seconds, piece))
+        arrived.put(None)
+
+    threading.Thread(target=receive, daemon=True).start()
+    while entry := arrived.get():
+        time.sleep(max(0, entry[0] - time.monotonic()))
+        yield entry[1]
 
 
 def _shut_down(connection: socket.socket) -> None:

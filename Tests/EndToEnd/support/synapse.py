@@ -85,7 +85,9 @@ class MatrixUser:
 
     def received(self, room):
         events = self.call("GET", f"rooms/{room}/messages", dir="b", limit=1000)["chunk"][::-1]
-        return [event for event in events if event["type"] == "m.room.message" and event["sender"] != self.id]
+        return [
+            event for event in events if event["type"] in ("m.room.message", "m.sticker") and event["sender"] != self.id
+        ]
 
     def upload(self, content):
         return self._request("POST", "media/v3/upload", content=content).json()["content_uri"]

@@ -1,4 +1,5 @@
 import AppCore
+import Desktop
 import FlowRuns
 import MessageStore
 import Reporting
@@ -139,6 +140,7 @@ package enum Channels: ServiceLineSource {
 
     package static func declare(in declarations: inout Registry.Declarations) {
         declarations.provide((any RollbackRepair.Type).self, by: Self.self)
+        declarations.provide((any OverviewSource.Type).self, by: ReplyRoutes.self)
         declarations.provide((any ServiceLineSource.Type).self, by: Self.self)
         declarations.provide((any ConversationTextSource.Type).self, by: Self.self)
     }

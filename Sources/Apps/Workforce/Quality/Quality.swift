@@ -1,4 +1,5 @@
 import AppCore
+import Desktop
 import Database
 import MessageStore
 import Recordings
@@ -26,6 +27,7 @@ package enum Quality: RecordingObserver, ConversationProtector, RollbackRepair {
         declarations.provide((any RecordingObserver.Type).self, by: Self.self)
         declarations.provide((any ConversationProtector.Type).self, by: Self.self)
         declarations.provide((any RollbackRepair.Type).self, by: Self.self)
+        declarations.provide((any OverviewSource.Type).self, by: ScreenRoutes.self)
         declarations.provide((any ConversationTextSource.Type).self, by: Self.self)
     }
 

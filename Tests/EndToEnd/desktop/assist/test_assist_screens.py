@@ -5,7 +5,7 @@ import re
 from playwright.sync_api import expect
 
 from support.assist import BAGGAGE, PASSWORD, RETURNS, Assisted
-from support.browser import PHONE, assert_accessible
+from support.browser import LAPTOP, PHONE, assert_accessible
 from support.crm_host import CrmHost
 from support.knowledge import REFUND_SENTENCE
 from support.scripts import create_script, page, text
@@ -85,7 +85,7 @@ def test_the_embedded_desktop_has_suggestions_and_saves_the_summary(assisted, ce
     host = CrmHost(centre, crm, people.anonymous()).open().sign_in(assisted.agent).go_on_queue()
     chat = assisted.ring(RETURNS)
     host.run("accept", offer=host.event("offer", conversation=chat.id)["offer"])
-    host.desktop.get_by_role("button", name="Insert").click()
+    host.desktop.get_by_role("button", name="Insert", exact=True).click()
     expect(host.desktop.get_by_role("textbox", name="Reply")).to_have_value(REFUND_SENTENCE)
 
     host.run("end", conversation=chat.id)
@@ -177,3 +177,38 @@ def test_a_supervisor_sees_what_the_bot_did(assisted, centre, people):
         chat.say(message)
     supervisor = people.signed_in(centre.user("Sue", ["supervisor"]), f"/live?conversation={chat.conversation}")
     expect(supervisor.get_by_role("article", name="Bot summary")).to_contain_text("Paris")
+
+
+def test_a_greeting_and_the_open_script_are_not_suggested_once_they_are_obsolete(assisted, centre, people):
+    greeting = centre.standard_response("Greeting", "Hello!")
+    script = create_script(centre, page("start", text("Check the order.")), name="Orders")
+    assisted.copilot(suggestionRules=[{"when": "start", "response": greeting}, {"when": "start", "script": script}])
+    chat = assisted.chat("Hello")
+    desktop = assisted.desktop(people, chat, viewport=LAPTOP)
+    desktop.press("Orders", "Open script")
+    expect(desktop.script).to_contain_text("Check the order.")
+    expect(desktop.top_suggestion).to_contain_text("Greeting")
+
+    desktop.send("Good morning")
+
+    expect(desktop.top_suggestion).to_be_hidden()
+    desktop.page.reload()
+    chat.visitor.say(RETURNS)
+    expect(desktop.top_suggestion).to_contain_text(REFUND_SENTENCE)
+    desktop.send("Within five days.")
+    expect(desktop.top_suggestion).to_be_hidden()
+    desktop.page.get_by_role("tab", name="Suggestions").click()
+    expect(desktop.titles).to_have_text(["Returning an item", "Orders"])
+
+
+def test_the_wrap_up_starts_with_the_outcome_and_has_one_text_box(assisted, people):
+    assisted.copilot()
+    desktop = assisted.desktop(people, assisted.chat(RETURNS), viewport=LAPTOP)
+
+    desktop.end()
+
+    expect(desktop.wrap_up_form).to_contain_text(f"Customer: {RETURNS}")
+    expect(desktop.wrap_up_form.get_by_role("textbox")).to_have_count(1)
+    desktop.page.keyboard.press("Tab")
+    expect(desktop.wrap_up_form.get_by_role("radio").first).to_be_focused()
+    assert_accessible(desktop.page)

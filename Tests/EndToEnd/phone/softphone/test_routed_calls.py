@@ -16,6 +16,8 @@ pytestmark = pytest.mark.voice
 def test_a_call_is_heard_muted_held_and_hung_up(calls, centre, number, ann):
     call, conversation = ann.take_call(calls, number)
     ann.expect_talk(call)
+    expect(ann.call.get_by_role("button", name="Transfer")).to_be_enabled()
+    expect(ann.conversation.locator("header").get_by_role("button")).to_have_text(["More"])
 
     ann.page.keyboard.press("Alt+m")
     call.wait_hears(set())

@@ -27,6 +27,8 @@ class Telegram(StandIn):
         self.webhook = ""
         # The unconfirmed updates, the bot's messages, and the ids of the answered callback queries.
         self.updates, self.messages, self.answered = [], [], []
+        # The method by which each file was sent.
+        self.uploads = []
         self.blocked, self.files = set(), {}
         # Responses to the next calls, by method.
         self.errors = {}
@@ -96,7 +98,8 @@ class Telegram(StandIn):
                 return result(True)
             case "sendMessage":
                 return self._send([], **request.json)
-            case "sendPhoto" | "sendDocument":
+            case "sendPhoto" | "sendDocument" | "sendVideo" | "sendSticker":
+                self.uploads.append(method)
                 parts = {name: part.get_payload(decode=True) for name, part in request.parts.items()}
                 return self._send([parts[method.removeprefix("send").lower()]], parts["chat_id"].decode())
         return error(404, "Not Found")

@@ -126,7 +126,7 @@ class WhatsApp(Graph):
         elif type == "template":
             sent.text = self._template(content)
         else:
-            require(type in ("image", "document") and content["id"] in self.files, "Not a media ID")
+            require(type in ("image", "document", "video", "sticker") and content["id"] in self.files, "Not a media ID")
             sent.files = [self.files[content["id"]]]
 
     def _template(self, content):

@@ -61,13 +61,17 @@ struct ReplyRoutes: Sendable {
     }
 
     @Sendable private func read(_ call: Call, _ reader: ConversationReader) async throws -> ConversationChannel {
-        let gate = try await gate(of: reader.conversation)
-        let database = call.services.database
-        let sent = try await ReplyLog(conversation: reader.conversation, services: call.services).sent()
+        try await channel(of: reader.conversation, call.services)
+    }
+
+    private func channel(of id: String, _ services: Services) async throws -> ConversationChannel {
+        let gate = try await gate(of: id)
+        let database = services.database
+        let sent = try await ReplyLog(conversation: id, services: services).sent()
         let thread = gate.conversation.thread
         return try await ConversationChannel(
             account: ChannelSummary(gate.context), address: thread.address, optedOut: gate.isOptedOut,
-            consentReviews: ConsentReviews(call.services).list(in: reader.conversation),
+            consentReviews: ConsentReviews(services).list(in: id),
             windowEndsAt: gate.context.account.capabilities.windowEnd(after: thread.receivedAt),
             visibility: gate.usualVisibility(), received: gate.conversation.received(in: database),
             sent: sent)
@@ -120,5 +124,12 @@ struct ReplyRoutes: Sendable {
             throw Problem.invalid("/options/template/parameters", "must have exactly the names \(template.parameters)")
         }
         return template.text.filling(choice.parameters)
+    }
+}
+
+extension ReplyRoutes: OverviewSource {
+    static func overviewPart(_ services: Services) -> OverviewPart {
+        let routes = ReplyRoutes(directory: ChannelDirectory(services))
+        return OverviewPart("channel") { id, _ in try await routes.channel(of: id, services).json() }
     }
 }

@@ -79,13 +79,20 @@ struct ScreenRoutes: Sendable {
 
     private func plan(for reader: ConversationReader) async throws -> ScreenRecordingPlan {
         let conversation = try await stores.cluster.conversation(reader.conversation)
-        guard conversation.mediaTypeValue != .workitem,
-            let segment = conversation.segments.last(where: {
-                $0.agent == reader.user.id && $0.roleValue == .owner && [.connected, .wrapUp].contains($0.stateValue)
-            })
-        else {
+        guard let segment = Self.recordableSegment(of: reader.user, in: conversation) else {
             return ScreenRecordingPlan()
         }
+        return try await plan(for: segment, in: conversation)
+    }
+
+    private static func recordableSegment(of user: Principal, in conversation: Conversation) -> Segment? {
+        guard conversation.mediaTypeValue != .workitem else { return nil }
+        return conversation.segments.last {
+            $0.agent == user.id && $0.roleValue == .owner && [.connected, .wrapUp].contains($0.stateValue)
+        }
+    }
+
+    private func plan(for segment: Segment, in conversation: Conversation) async throws -> ScreenRecordingPlan {
         let part = InteractionStore.OpenPart(
             division: conversation.division, media: conversation.mediaType, direction: conversation.direction,
             queue: segment.queue, agent: segment.agent,
@@ -180,5 +187,16 @@ struct ScreenRoutes: Sendable {
         }
         return RecordingAudit.response(
             to: call, file: "\(call["id"])-\(part.id.prefix(8)).webm", type: "video/webm", body: body)
+    }
+}
+
+extension ScreenRoutes: OverviewSource {
+    static func overviewPart(_ services: Services) -> OverviewPart {
+        let routes = ScreenRoutes(stores: QualityStores(services))
+        return OverviewPart("unrecordedSegment") { id, user in
+            let conversation = try await routes.stores.cluster.conversation(id)
+            guard let segment = recordableSegment(of: user, in: conversation) else { return nil }
+            return try await routes.plan(for: segment, in: conversation).monitors == 0 ? .text(segment.id) : nil
+        }
     }
 }

@@ -39,8 +39,8 @@ export function SubscriptionList({ conversations }: { conversations: readonly st
   return (
     <details className="my-queues" open>
       <summary title={t("subscriptionsHint")}>
-        {t("subscriptions")}
         <Icon icon={chevronIcon} size={10} />
+        <strong>{t("subscriptions")}</strong>
       </summary>
       <ul aria-label={t("subscriptions")}>
         {data.items.map(({ id, platform, name, address, expiresAt }) => (

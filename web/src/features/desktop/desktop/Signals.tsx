@@ -7,7 +7,8 @@ import { isOfCampaign, titleOf } from "./model/identity";
 import { openAtPause } from "./navigation";
 import { conversationPath, desktopPath } from "./paths";
 import { useDesktop } from "./state/context";
-import type { Desktop, Signal } from "./state/Desktop";
+import type { Desktop } from "./state/Desktop";
+import type { Signal } from "./state/signal";
 import { t as taskText } from "./task/texts";
 import { t } from "./texts";
 

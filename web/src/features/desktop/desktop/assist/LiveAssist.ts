@@ -44,6 +44,8 @@ export class LiveAssist {
   /** Requests what a change of the conversation calls for. Without such a change it does nothing. */
   follow({ data, segment, wrapUp }: Work): void {
     const part = segment ?? wrapUp?.segment;
+    // The messages would arrive a moment later, and cause a second request.
+    if (!data.transcript && !data.transcriptError) return;
     if (!part || !assistedRoles.includes(part.role)) return;
     if (part.id !== this.segment) this.state.set({ suggestions: [] });
     this.segment = part.id;

@@ -45,6 +45,8 @@ export interface ConversationData {
   /** The sessions of bots and the summaries of agents. */
   summaries?: ConversationSummaries;
   marks?: ReadMarks;
+  /** The agent's segment, if it is already known that no policy records its screens. */
+  unrecordedSegment?: string;
   isCustomerTyping?: boolean;
 }
 

@@ -1,4 +1,3 @@
-import { isSpoken } from "../../../../shared/conversation";
 import { isWritten } from "./conversationData";
 import type { Work } from "./work";
 
@@ -20,9 +19,9 @@ export function patienceOf({ data }: Work): number {
 
 function rankOf(work: Work): number {
   const { state, segment, data } = work;
-  const { mediaType } = data.conversation ?? {};
+  const mediaType = data.conversation?.mediaType ?? "";
   if (!segment) return state === "wrapUp" ? 3 : 6;
-  if (isSpoken(mediaType)) return 0;
+  if (!isWritten(mediaType) && mediaType !== "workitem") return 0;
   if (waitingSince(work) === undefined) return state === "consulted" ? 1 : mediaType === "chat" ? 4 : 5;
   return mediaType === "chat" ? 1 : 2;
 }

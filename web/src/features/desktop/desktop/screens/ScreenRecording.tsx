@@ -26,7 +26,14 @@ export function ScreenRecording() {
         const isRecordable = own && data.conversation?.mediaType !== "workitem";
         return (
           isRecordable && (
-            <Plan key={`${id} ${own.id}`} conversation={id} isWrapUp={!segment} isNeeded={isNeeded} onChange={report} />
+            <Plan
+              key={`${id} ${own.id}`}
+              conversation={id}
+              isWrapUp={!segment}
+              startsExempt={own.id === data.unrecordedSegment}
+              isNeeded={isNeeded}
+              onChange={report}
+            />
           )
         );
       })}
@@ -38,18 +45,19 @@ export function ScreenRecording() {
 interface PlanProps {
   conversation: string;
   isWrapUp: boolean;
+  startsExempt: boolean;
   /** Whether a policy asks for screens in any of the agent's conversations. */
   isNeeded: boolean;
   onChange: (conversation: string, demand?: Demand) => void;
 }
 
-function Plan({ conversation, isWrapUp, isNeeded, onChange }: PlanProps) {
+function Plan({ conversation, isWrapUp, startsExempt, isNeeded, onChange }: PlanProps) {
   const call = useCall(conversation);
   const canChange = call?.state !== "secure" && call?.recording !== "refused";
   // The phone can know of a pause before the plan does.
   const isCallPaused = !canChange || call?.recording === "paused";
   // Without a policy, the first request is the only one.
-  const [isExempt, setExempt] = useState(false);
+  const [isExempt, setExempt] = useState(startsExempt);
   const isIdle = isExempt && !isNeeded;
   const { data, error, reload } = useLoad(
     async (signal) =>

@@ -12,6 +12,7 @@ import { LiveConversation } from "./LiveConversation";
 import { Openings } from "./Openings";
 import { Outbox } from "./Outbox";
 import { readOverviews } from "./overviews";
+import { itemChangeByOther, type Signal } from "./signal";
 import { changedConversations, findObsolete } from "./tracking";
 import { UnsentInput } from "./UnsentInput";
 
@@ -21,15 +22,6 @@ const pollMs = 10_000;
 const watchLimitMs = 1000;
 /** The same while the page makes its first connection. */
 const firstWatchLimitMs = 3000;
-const itemChanges = ["changed", "cancelled", "completed"] as const;
-
-/** Something that the agent should notice. */
-export type Signal =
-  | { type: "parked" }
-  | { type: "assigned"; conversation: string }
-  | { type: "message"; conversation: string; text: string }
-  | { type: "item"; conversation: string; change: (typeof itemChanges)[number] }
-  | { type: "offerWithdrawn" };
 
 /** The desktop's state for one signed-in agent. It follows the event stream and decides what is loaded and watched. */
 export class Desktop {
@@ -243,24 +235,11 @@ export class Desktop {
       this.live.get(id)?.showDeliveries(Number(data.firstNumber), Number(data.number), data.state);
       this.live.get(id)?.reloadChannel();
     } else {
-      this.signalItemChange(id, type, data);
+      const change = itemChangeByOther(type, data, this.me);
+      const isMine = this.work.get().some((work) => work.id === id && work.state !== "left");
+      if (change && isMine) this.onSignal({ type: "item", conversation: id, change });
       this.agent.settle();
       this.live.get(id)?.reloadUnlessPushed();
-    }
-  }
-
-  /** Reports a change that the source or a supervisor has made to one of the agent's work items. */
-  private signalItemChange(
-    conversation: string,
-    type: string,
-    { by, assignee, fields }: Record<string, unknown>,
-  ): void {
-    const change = itemChanges.find((each) => type === `com.tandem.workitem.${each}.v1`);
-    const isAssignment = change === "changed" && Array.isArray(fields) && fields.includes("assignee");
-    const isMine =
-      assignee === this.me && this.work.get().some(({ id, state }) => id === conversation && state !== "left");
-    if (change && by && by !== this.me && isMine && !isAssignment) {
-      this.onSignal({ type: "item", conversation, change });
     }
   }
 
@@ -293,13 +272,16 @@ export class Desktop {
   }
 
   private reloadAll(): void {
+    if (this.isFirstConnection && connectionState.get() === "live") {
+      // The loads of the start are still current, and `pushing` reads the agent again if it comes later.
+      this.isFirstConnection = false;
+      if (events.pushes.has("agent")) this.agent.reload();
+      return;
+    }
     this.agent.reload();
     this.agent.reloadUnlessPushed();
     this.summaryEdits.save();
-    if (this.isFirstConnection) {
-      this.isFirstConnection = connectionState.get() === "connecting";
-      return;
-    }
+    if (this.isFirstConnection) return;
     this.watched = [];
     for (const live of this.live.values()) live.reloadAll();
   }

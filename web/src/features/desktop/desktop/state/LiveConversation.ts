@@ -34,6 +34,8 @@ export class LiveConversation {
   isInBackground = false;
   private overview: Promise<Overview> | undefined;
   private readonly source: PushedDocument<Conversation>;
+  /** Whether a hint about the channel came before the conversation, so that an overview may be out of date. */
+  private isChannelDue = false;
   private isReadingDeliveries = false;
   private namesLoadedFor = "";
   private guidanceLoadedFor = "";
@@ -60,7 +62,12 @@ export class LiveConversation {
     this.hasStarted = true;
     this.guidanceLoadedFor = "";
     this.overview = overview;
-    const others = [this.reloadConversation(), this.reloadChannel(), this.reloadSummaries(), this.reloadSpoken()];
+    const others = [
+      this.reloadConversation(),
+      overview ?? this.reloadChannel(),
+      this.reloadSummaries(),
+      this.reloadSpoken(),
+    ];
     const { messages, notes, marks } = (await overview) ?? {};
     // A part that a hint has loaded meanwhile is newer.
     if (messages && !this.data.transcript) this.update({ transcript: withNewest(undefined, messages) });
@@ -123,8 +130,9 @@ export class LiveConversation {
         conversation.customerUnverified !== this.data.conversation?.customerUnverified;
       const isNewlyErased = conversation.identification === "forgotten" && !this.isErased;
       if (isNewlyErased && this.data.conversation) this.dropContent();
-      this.update({ conversation, names, ...task, ...(customer && { customer }), conversationError: undefined });
-      if (!this.data.channel) this.reloadChannel();
+      const parts = known && { ...known.parts, ...(customer && { customer }) };
+      this.update({ conversation, names, ...task, ...parts, conversationError: undefined });
+      if (!this.data.channel || this.isChannelDue) this.reloadChannel();
       if (!this.data.spoken) this.reloadSpoken();
       if (hasNewCustomer && !customer) this.reloadCustomer();
       const { queue, owner, customerId, identification, attributes } = conversation;
@@ -143,6 +151,7 @@ export class LiveConversation {
 
   readonly reloadChannel = reloader(
     async () => {
+      this.isChannelDue = !this.data.conversation;
       if (!accountChannel(this.data.conversation)) return;
       const channel = await api.get("/conversations/{id}/channel", { path: this.path });
       this.update({ channel, channelError: undefined });

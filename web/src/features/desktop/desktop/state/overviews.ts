@@ -1,5 +1,5 @@
 import { api } from "../../../../shared/api";
-import type { Customer, Note, ReadMarks } from "../../../../shared/api/generated";
+import type { ConversationChannel, Customer, Note, ReadMarks } from "../../../../shared/api/generated";
 import type { Names } from "../model/conversationData";
 import type { MessagePage } from "../model/transcript";
 
@@ -12,6 +12,7 @@ export interface Overview {
   customer?: Customer | null;
   notes?: Note[] | null;
   marks?: ReadMarks | null;
+  parts?: { channel?: ConversationChannel; unrecordedSegment?: string };
 }
 
 /** Reads several conversations together. No promise rejects: release 5f47f1c lacks the route. */

@@ -58,8 +58,8 @@ export function MyBins() {
   return (
     <details className="my-queues desktop-bins" open>
       <summary>
-        {t("myBins")}
         <Icon icon={chevronIcon} size={10} />
+        <strong>{t("myBins")}</strong>
       </summary>
       <ul aria-label={t("myBins")}>
         {filled.map(({ id, name, takeable, label }) => (
