@@ -13,7 +13,7 @@ extension CardMask {
         var hasCard = false
         let masked = Self.map(value, name: "") { name, leaf in
             let masked = keys.contains(name) ? leaf : field(name, leaf, beside: .nothing)
-            hasCard = hasCard || masked != leaf || leaf.text?.unicodeScalars.contains(ScannedText.bullet) == true
+            hasCard = hasCard || masked != leaf || leaf.text.map(Self.isMasked) == true
             return masked
         }
         return hasCard ? Self.map(masked, name: "") { keys.contains($0) ? $1 : field($0, $1, beside: .nearby) } : masked
@@ -40,7 +40,7 @@ extension CardMask {
         case .integer(let number):
             // Amounts and ids are numbers too, so only a name can make one a card.
             let words = Self.words(of: name).lowercased().split(separator: " ").map(String.init)
-            guard neighbour > .nothing || words.contains(where: Vocabulary.payment.contains) else { return value }
+            guard number.magnitude < 10_000 || words.contains(where: Vocabulary.payment.contains) else { return value }
             let masked = labelled(name, "\(number)", beside: neighbour)
             return masked == "\(number)" ? value : .integer(Int64(masked.suffix(4)) ?? 0)
         default: return value
@@ -51,6 +51,10 @@ extension CardMask {
         guard value.unicodeScalars.contains(where: { $0.digit != nil }) else { return value }
         let label = Self.words(of: name) + ": "
         return String(text(label + value, beside: neighbour).unicodeScalars.dropFirst(label.unicodeScalars.count))
+    }
+
+    private static func isMasked(_ text: String) -> Bool {
+        text.unicodeScalars.contains(ScannedText.bullet) && hasMaskedCard(ScannedText(Array(text.unicodeScalars)))
     }
 
     /// Turns `cardNumber` and `card_number` into words, without digits.

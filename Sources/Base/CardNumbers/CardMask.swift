@@ -117,7 +117,7 @@ package struct CardMask: Sendable {
         text.scalars.indices.contains { text.scalars[$0...].starts(with: numberPrefix.unicodeScalars.prefix(4)) }
     }
 
-    private static func hasMaskedCard(_ text: ScannedText) -> Bool {
+    static func hasMaskedCard(_ text: ScannedText) -> Bool {
         text.scalars.indices.contains {
             text.scalars[$0...].starts(with: numberPrefix.unicodeScalars) && text[$0 - 1] != ScannedText.bullet
         }

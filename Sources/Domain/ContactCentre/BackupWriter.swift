@@ -68,7 +68,8 @@ public struct BackupWriter: Sendable {
         case .transcript, .workItemHistory:
             guard let content = content(of: record, keys) else { return Self.sealed }
             let id = ConversationID(record.id)
-            guard let items = try await missing(content, of: id.entity) else { return Self.unreadable }
+            guard let all = try await missing(content, of: id.entity) else { return Self.unreadable }
+            let items = record.kind == .transcript && !all.isEmpty ? try await withoutOldCopies(all, of: id) : all
             if items.isEmpty { return .known }
             switch try await system.conversation(id).restoreMessages(items) {
             case .done: return .restored
@@ -111,6 +112,14 @@ public struct BackupWriter: Sendable {
             place = last.place
         }
         return items
+    }
+
+    /// Leaves out the copies under other keys that a redaction leaves. Another conversation's messages stay, and are
+    /// refused.
+    private func withoutOldCopies(_ items: [Archived], of id: ConversationID) async throws -> [Archived] {
+        guard let transcript = try await system.conversation(id).view()?.transcript else { return items }
+        let own = items.filter { transcript.message(in: $0.content, by: system.node.world.sealer) != nil }
+        return own.isEmpty && !transcript.hasOldCopies ? items : own
     }
 
     private static let unreadable = Outcome.refused("The content is not what this version writes")

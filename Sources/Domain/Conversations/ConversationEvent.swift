@@ -71,9 +71,9 @@ public enum ConversationEvent: WireValue, Equatable {  // wire: since=23
     case verificationSet(LinkVerification)  // wire: tag=42 since=25
     case unlinked(dropping: [String])  // wire: tag=43 since=25 dropping.limit=NewConversation.attributeLimit
     case protectionSet(Bool)  // wire: tag=44 since=25
-    indirect case redacted(RedactionEvent)  // wire: tag=200 since=25
     /// Follows `erased`, and stores its time.
     case erasureDated  // wire: tag=45 since=25
     /// A snooze began, changed or ended.
     case followUpSet(FollowUp)  // wire: tag=46 since=25
+    indirect case redacted(RedactionEvent)  // wire: tag=47 since=25
 }

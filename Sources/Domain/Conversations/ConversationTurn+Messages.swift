@@ -49,15 +49,11 @@ extension ConversationTurn {
     mutating func restoreMessages(_ items: [Archived]) -> ConversationReply {
         guard let transcript = state.transcript else { return .unknown }
         var inherited: [Archived] = []
-        var isOwn = items.isEmpty || transcript.hasOldCopies
         for item in items {
-            // A redaction leaves copies under other keys.
-            guard let message = transcript.message(in: item.content, by: context.sealer) else { continue }
-            guard message.time == item.time else { return .unknown }
-            isOwn = true
+            guard let message = transcript.message(in: item.content, by: context.sealer), message.time == item.time
+            else { return .unknown }
             if message.number <= transcript.inherited { inherited.append(item) }
         }
-        guard isOwn else { return .unknown }
         archived += inherited
         return inherited.isEmpty ? take(.view) : .done
     }

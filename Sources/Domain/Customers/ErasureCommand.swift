@@ -39,9 +39,9 @@ public enum ErasureCommand: EntityCommand, Equatable {  // wire: since=23
     /// Like `ask`, but the customers' conversations become anonymous instead of being erased.
     case askKeepingConversations([CustomerID])  // wire: tag=15 since=25 0.limit=Erasure.customerLimit
     /// Sent by a conversation whose messages must be copied under a new key.
-    case redactionBegan(ConversationID)  // wire: tag=200 since=25
+    case redactionBegan(ConversationID)  // wire: tag=16 since=25
     /// Sent by a conversation that has deleted its old key, which the disks must now lose too.
-    case redactionCopied(ConversationID)  // wire: tag=201 since=25
+    case redactionCopied(ConversationID)  // wire: tag=17 since=25
 
     public typealias Reply = ErasureReply
     public static var kind: EntityKind { .erasures }
@@ -74,8 +74,8 @@ public enum ErasureEvent: WireValue, Equatable {  // wire: since=23
     case identifiersPurged(UInt64)  // wire: tag=8 since=25 0.as=varint
     case protectionsCompleteSet(Bool)  // wire: tag=9 since=25
     case conversationsKept(UInt64)  // wire: tag=10 since=25 0.as=varint
-    case redactionBegan(ConversationID)  // wire: tag=200 since=25
-    case redactionCopied(ConversationID)  // wire: tag=201 since=25
+    case redactionBegan(ConversationID)  // wire: tag=11 since=25
+    case redactionCopied(ConversationID)  // wire: tag=12 since=25
 }
 
 public struct ErasureReply: EntityMessage, Equatable {  // wire: since=23

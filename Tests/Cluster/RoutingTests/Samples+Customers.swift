@@ -26,6 +26,14 @@ extension Samples {
         .checked(.end, .owner(ann)), .checked(.abandon, .divisions(["n"])),
     ]
     static let privacyEvents: [ConversationEvent] = [.protectionSet(true), .erasureDated]
+    static let redactionCommands: [ConversationCommand] = [
+        .redact(.begin(.file(2, index: 1))), .redact(.restore(Redaction(.record("note/7"), at: time), created: time)),
+        .redact(.copy([Archived(at: time, [1, 2])], progress: nil, isLast: true)),
+    ]
+    static let redactionEvents: [ConversationEvent] = [
+        .redacted(.added(Redaction(.span(2, start: 4, length: 3), at: time), key: [7])), .redacted(.copied(from: 2)),
+        .redacted(.finished),
+    ]
     static let linkEvents: [ConversationEvent] = [.verificationSet(.confirmed), .unlinked(dropping: ["email"])]
 
     static let orders = EventType(purpose: "Help with orders", keepDays: 90)
@@ -85,14 +93,15 @@ extension Samples {
     static let erasureEvents: [ErasureEvent] = [
         .asked([zoe]), .noted(1, .purging, openConversations: 0), .backedUp(1), .registered("a", owner: "b"),
         .unregistered("a"), .confirmed(1, participant: "a"), .retained(1, zoe, [contacts[2]]), .identifiersPurged(2),
-        .protectionsCompleteSet(true), .conversationsKept(1),
+        .protectionsCompleteSet(true), .conversationsKept(1), .redactionBegan(ConversationID("c")),
+        .redactionCopied(ConversationID("c")),
     ]
     static let erasureCommands: [ErasureCommand] = [
         .pending, .find(1), .ask([zoe]), .note(300, .erasing, openConversations: 2), .readKeys, .wroteKeys(2),
         .register("a", owner: "b"), .unregister("a"), .confirm(1, participant: "a", owner: "b"),
         .conversationErased(ConversationID("c"), division: "d"), .retain(1, zoe, [contacts[2]]),
         .retained([zoe], after: "p"), .identifiersPurged(2), .setProtectionsComplete(true, revision: nil),
-        .askKeepingConversations([zoe]),
+        .askKeepingConversations([zoe]), .redactionBegan(ConversationID("c")), .redactionCopied(ConversationID("c")),
     ]
     static let erasureStates: [NamedState<ErasureState>] = [
         NamedState("nothing to forget", key: "all", []),
@@ -100,6 +109,9 @@ extension Samples {
             "of two to be forgotten", key: "all",
             [.asked([zoe]), .asked([CustomerID("p-ben")])] + erasureEvents.prefix(3)),
         NamedState("with an erasure participant", key: "all", [.registered("a", owner: "b")]),
+        NamedState(
+            "with redactions", key: "all",
+            [.redactionCopied(ConversationID("b")), .redactionBegan(ConversationID("c"))]),
     ]
 
     static let keysEvents: [DataKeysEvent] = [

@@ -270,7 +270,7 @@ enum Samples {
     }
     static let conversationCommands =
         releasedConversationCommands + channelCommands + linkCommands + protectionCommands + checkedCommands
-        + followUpCommands
+        + followUpCommands + redactionCommands
     private static let releasedConversationCommands: [ConversationCommand] = [
         .follow(inThread, within: .seconds(9)),
         .connected(ticket, connection, attempts: []),
@@ -299,7 +299,7 @@ enum Samples {
     ]
     static let conversationEvents: [ConversationEvent] =
         releasedConversationEvents + channelEvents + [.shelved(sales), .subjectSet("s")] + linkEvents + privacyEvents
-        + followUpEvents
+        + followUpEvents + redactionEvents
     private static let releasedConversationEvents: [ConversationEvent] = [
         .reopened(inThread), .followed(inThread), .restored([4]), .added(ConversationID("c2")),
         .reasonGiven(Attribute("r-1", "stuck")), .transferredOut("+4930123456"),

@@ -155,16 +155,16 @@ extension ConversationEvent {
             writer.require(.v25)
             writer.write(44 as UInt8)
             writer.write(value0)
-        case .redacted(let value0):
-            writer.require(.v25)
-            writer.write(200 as UInt8)
-            value0.encode(into: &writer)
         case .erasureDated:
             writer.require(.v25)
             writer.write(45 as UInt8)
         case .followUpSet(let value0):
             writer.require(.v25)
             writer.write(46 as UInt8)
+            value0.encode(into: &writer)
+        case .redacted(let value0):
+            writer.require(.v25)
+            writer.write(47 as UInt8)
             value0.encode(into: &writer)
         }
     }
@@ -225,9 +225,9 @@ extension ConversationEvent {
         case 42: self = .verificationSet(try reader.read())
         case 43: self = .unlinked(dropping: try reader.readList(limit: NewConversation.attributeLimit))
         case 44: self = .protectionSet(try reader.readFlag())
-        case 200: self = .redacted(try reader.read())
         case 45: self = .erasureDated
         case 46: self = .followUpSet(try reader.read())
+        case 47: self = .redacted(try reader.read())
         case let tag: throw .unknownTag("conversation event", Int(tag))
         }
     }

@@ -69,11 +69,11 @@ extension ErasureCommand {
             writer.write(value0)
         case .redactionBegan(let value0):
             writer.require(.v25)
-            writer.write(200 as UInt8)
+            writer.write(16 as UInt8)
             value0.encode(into: &writer)
         case .redactionCopied(let value0):
             writer.require(.v25)
-            writer.write(201 as UInt8)
+            writer.write(17 as UInt8)
             value0.encode(into: &writer)
         }
     }
@@ -113,8 +113,8 @@ extension ErasureCommand {
                 try reader.readFlag(),
                 revision: (try reader.readFlag() ? try reader.read(UInt64.self) : nil))
         case 15: self = .askKeepingConversations(try reader.readList(limit: Erasure.customerLimit))
-        case 200: self = .redactionBegan(try reader.read())
-        case 201: self = .redactionCopied(try reader.read())
+        case 16: self = .redactionBegan(try reader.read())
+        case 17: self = .redactionCopied(try reader.read())
         case let tag: throw .unknownTag("erasure command", Int(tag))
         }
     }
@@ -168,11 +168,11 @@ extension ErasureEvent {
             writer.writeVariable(value0)
         case .redactionBegan(let value0):
             writer.require(.v25)
-            writer.write(200 as UInt8)
+            writer.write(11 as UInt8)
             value0.encode(into: &writer)
         case .redactionCopied(let value0):
             writer.require(.v25)
-            writer.write(201 as UInt8)
+            writer.write(12 as UInt8)
             value0.encode(into: &writer)
         }
     }
@@ -197,8 +197,8 @@ extension ErasureEvent {
         case 8: self = .identifiersPurged(try reader.readVariable())
         case 9: self = .protectionsCompleteSet(try reader.readFlag())
         case 10: self = .conversationsKept(try reader.readVariable())
-        case 200: self = .redactionBegan(try reader.read())
-        case 201: self = .redactionCopied(try reader.read())
+        case 11: self = .redactionBegan(try reader.read())
+        case 12: self = .redactionCopied(try reader.read())
         case let tag: throw .unknownTag("erasure event", Int(tag))
         }
     }

@@ -85,7 +85,7 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     indirect case checked(CheckedRequest, CallerRight)  // wire: tag=45 since=25
     /// Snoozes, wakes or reopens the conversation. `by` is nil if the caller may act for any agent.
     case followUp(FollowUpAction, by: AgentID?)  // wire: tag=46 since=25
-    indirect case redact(RedactionCommand)  // wire: tag=200 since=25
+    indirect case redact(RedactionCommand)  // wire: tag=47 since=25
     // Queries.
     case view  // wire: tag=9
     /// Returns the whole state, for a backup.

@@ -162,7 +162,7 @@ extension ConversationCommand {
             writer.write(value1)
         case .redact(let value0):
             writer.require(.v25)
-            writer.write(200 as UInt8)
+            writer.write(47 as UInt8)
             value0.encode(into: &writer)
         case .view: writer.write(9 as UInt8)
         case .copy: writer.write(31 as UInt8)
@@ -247,7 +247,7 @@ extension ConversationCommand {
         case 44: self = .protect(try reader.readFlag())
         case 45: self = .checked(try reader.read(), try reader.read())
         case 46: self = .followUp(try reader.read(), by: try reader.readOptional())
-        case 200: self = .redact(try reader.read())
+        case 47: self = .redact(try reader.read())
         case 9: self = .view
         case 31: self = .copy
         case 32: self = .restore(try reader.readBytes())

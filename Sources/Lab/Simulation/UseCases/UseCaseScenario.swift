@@ -9,7 +9,7 @@ internal import Routing
 /// A scenario has queues of its own, without agents, and ends every conversation that a response named. So a duplicate
 /// that no client saw stays in its queue, where the run's final check finds it.
 struct UseCaseScenario: Sendable {
-    enum Kind: CaseIterable { case customer, key, thread, drain, supervision, lease, table, workItem }
+    enum Kind: CaseIterable { case customer, key, thread, drain, supervision, lease, table, workItem, redaction }
 
     private static let racerCount = 3
 
@@ -27,6 +27,7 @@ struct UseCaseScenario: Sendable {
         case .supervision: try await checkInterventionsAreAudited()
         case .lease: try await checkLeaseEndsInOneQueue()
         case .table: try await checkTableVersionsRoute()
+        case .redaction: try await checkRedactionLosesNothingElse()
         case .workItem: try await checkOneWorkItemPerTag()
         }
     }

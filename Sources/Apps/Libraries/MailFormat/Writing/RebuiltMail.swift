@@ -83,7 +83,9 @@ package struct RebuiltMail {
             pieces.append(MailAttachment.decode([Array(block.joined())[...]], GMIME_CONTENT_ENCODING_BASE64))
         }
         for line in lines where line.firstRange(of: "=?".utf8) != nil {
-            pieces.append(MailAttachment.decode(line.split(separator: 63), GMIME_CONTENT_ENCODING_BASE64))
+            for word in line.split(separator: 63) {
+                pieces.append(MailAttachment.decode([word], GMIME_CONTENT_ENCODING_BASE64))
+            }
         }
         return pieces.contains { piece in
             guard !piece.prefix(1_000).contains(0) else { return false }
