@@ -284,7 +284,7 @@ struct VisitorThread: Sendable {
     }
 
     private func view(of message: Message, in conversation: String) async throws -> WidgetMessage {
-        let attachments = message.attachments.map { attachment in
+        let attachments = message.attachments.filter { $0.redacted != true }.map { attachment in
             let file = Attachments.fileID(of: attachment)
             return WidgetMessage.WidgetAttachment(
                 name: attachment.name, contentType: attachment.contentType, file: file,
@@ -293,7 +293,7 @@ struct VisitorThread: Sendable {
         return WidgetMessage(
             id: MessageID(conversation: conversation, number: message.number).description, conversation: conversation,
             number: message.number, from: message.from, agentName: try await name(ofAgent: message.agent),
-            text: message.text,
+            text: message.text.isEmpty && attachments.isEmpty ? Redaction.placeholder : message.text,
             time: message.time, attachments: attachments, quickReplies: message.quickReplies, cards: message.cards)
     }
 

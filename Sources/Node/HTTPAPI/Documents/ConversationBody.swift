@@ -69,6 +69,7 @@ struct ConversationBody: JSONObjectSource {
         members.add("partOf", work.partOf.map { .text($0.key) })
         members.add("addedInteractions", addedNames)
         members.add("messageCount", messageCount)
+        members.add("redactionCount", redactionCount)
         members.add("skills", .list(work.routing.skills.map(Self.skill)))
         members.add("identification", .text(work.identification.name))
         members.add("customerId", work.identification.customer.map { .text($0.key) })
@@ -88,6 +89,10 @@ struct ConversationBody: JSONObjectSource {
     }
 
     private var addedNames: JSONValue? { view.added.isEmpty ? nil : .list(view.added.map { .text($0.id.key) }) }
+
+    private var redactionCount: JSONValue? {
+        view.transcript.flatMap { $0.redactions.isEmpty ? nil : .integer(Int64($0.redactions.count)) }
+    }
 
     private var messageCount: JSONValue? { view.transcript.map { .integer(Int64(clamping: $0.count)) } }
 
