@@ -1,0 +1,111 @@
+"""Neither a crash nor an older backup undoes a redaction."""
+
+import contextlib
+from concurrent.futures import ThreadPoolExecutor
+
+from support.api import Api
+from support.backups import back_up, restore, roll_back, run_backup
+from support.centre import Centre
+from support.fixtures import own_stack
+from support.marker import new_marker, traces
+from support.nodes import Nodes
+from support.stack import Stack
+from support.waiting import until, until_equal
+
+stack = own_stack()
+REDACTED = "[Redacted]"
+
+
+def texts(api, id):
+    found, query = [], {}
+    while True:
+        page = api.get(f"/conversations/{id}/messages", limit=70, **query)
+        found += [message["text"] for message in page["items"]]
+        if "nextCursor" not in page:
+            return found[::-1]
+        query = {"cursor": page["nextCursor"]}
+
+
+def mail_with(api, messages):
+    """Returns a conversation whose subject repeats its first message. The subject goes when the copy is complete."""
+    api.put("/queues/mail", {"name": "Mail"})
+    id = api.post("/conversations", {"mediaType": "email", "queue": "mail", "attributes": {"subject": messages[0]}})["id"]
+    for text in messages:
+        api.post(f"/conversations/{id}/messages", {"text": text, "from": "customer"})
+    return id
+
+
+def files_with(nodes, marker):
+    found = []
+    for file in nodes.directory.rglob("*"):
+        with contextlib.suppress(FileNotFoundError, IsADirectoryError):
+            found += [file.name] * (marker.encode() in file.read_bytes())
+    return found
+
+
+def test_the_nodes_finish_an_interrupted_redaction_and_purge_their_disks():
+    marker = new_marker()
+    messages = [marker, *(f"{number} " + "x" * 30_000 for number in range(450))]
+    with Nodes(1, 2) as nodes, ThreadPoolExecutor() as pool:
+        api = nodes.apis["n1"]
+        id = mail_with(api, messages)
+        assert files_with(nodes, marker)
+        pool.submit(api.request, "POST", f"/conversations/{id}/redactions", {"message": 1})
+        while not api.get(f"/conversations/{id}/redactions")["items"]:
+            pass
+        nodes.kill("n1")
+        nodes.start("n1")
+
+        until_equal(lambda: api.get(f"/conversations/{id}")["attributes"], {"subject": REDACTED})
+        assert texts(api, id) == [REDACTED, *messages[1:]]
+        until_equal(lambda: files_with(nodes, marker), [])
+
+
+def test_a_cluster_without_applications_repeats_redactions_after_a_restore(tmp_path):
+    messages = [f"Message {number}" for number in range(1, 251)]
+    expected = [REDACTED, REDACTED, *messages[2:]]
+    with Nodes(1, 2) as old:
+        api = old.apis["n1"]
+        id = mail_with(api, messages)
+        api.post(f"/conversations/{id}/redactions", {"message": 2})
+        old.backup("create", tmp_path)
+        backup = (tmp_path / "backup.jsonl").read_bytes()
+        api.post(f"/conversations/{id}/messages", {"text": "After the backup", "from": "customer"})
+        for number in (1, 251):
+            api.post(f"/conversations/{id}/redactions", {"message": number})
+        old.backup("create", tmp_path)
+        (tmp_path / "backup.jsonl").write_bytes(backup)
+        old.backup("restore", tmp_path, "--yes")
+        assert texts(api, id) == [*expected, REDACTED]
+
+    with Nodes(1, 4) as new:
+        api = new.apis["n1"]
+        new.backup("restore", tmp_path, "--yes")
+        assert texts(api, id) == expected and api.get(f"/conversations/{id}")["attributes"] == {"subject": REDACTED}
+        api.post(f"/conversations/{id}/messages", {"text": "A new one", "from": "customer"})
+        new.backup("restore", tmp_path, "--yes")
+        assert texts(api, id) == [*expected, "A new one"]
+
+
+def test_the_applications_finish_after_a_crash_and_no_restore_brings_anything_back(stack, site, tmp_path):
+    marker = new_marker()
+    with Stack() as old, Centre(old, site.origin) as centre:
+        chat = centre.chat()
+        chat.visitor.say(marker, [chat.visitor.store(f"{marker}.txt", marker.encode())])
+        kept = chat.send_file("kept.txt", b"Receipt")
+        note = chat.add_note(marker)["id"]
+        until_equal(lambda: traces(old, marker), ["file content", "files", "notes", "search_conversations"])
+        back_up(old, tmp_path)
+        node = Api(old.node_urls["n1"], old.token("compliance"))
+        with old.without("apps"):
+            for part in [{"message": 2}, {"record": f"note/{note}"}]:
+                node.post(f"{chat.path}/redactions", part)
+        until_equal(lambda: traces(old, marker), [])
+
+        roll_back(old, tmp_path)
+        assert traces(old, marker) == []
+        run_backup(old, tmp_path, "keys", "keys")
+
+    restore(stack, tmp_path, "--replace-applications")
+    assert traces(stack, marker) == [] and texts(stack.admin, chat.id) == ["Hello", REDACTED, ""]
+    assert until(lambda: stack.admin.request("GET", f"{chat.path}/files/{kept}").content, "the file") == b"Receipt"
