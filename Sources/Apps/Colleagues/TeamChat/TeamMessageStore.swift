@@ -46,6 +46,7 @@ struct TeamMessageStore {
     }
 
     func edit(_ number: Int, to text: String, by member: ChatMember) async throws {
+        let text = try await services.masked(text)
         try await changeOwn(number, member) { own, transaction in
             try await transaction.query(
                 "UPDATE team_messages SET text = \(text), edited_at = \(services.now) WHERE \(sql: own)")

@@ -28,7 +28,9 @@ def texts(centre, conversation):
 
 
 def original_of(agent, number=1):
-    received = next(item for item in agent.user.api.get(f"{agent.path}/channel")["received"] if item["number"] == number)
+    received = next(
+        item for item in agent.user.api.get(f"{agent.path}/channel")["received"] if item["number"] == number
+    )
     return parse(agent.user.api.request("GET", f"{agent.path}/files/{received['details']['original']}").content)
 
 
@@ -106,11 +108,17 @@ def test_a_mail_is_masked_in_the_spool_in_its_subject_its_html_and_its_original(
             assert [part.get_content() for part in stored.iter_attachments()] == [png(1)]
         assert centre.conversation(agent.conversation)["attributes"]["subject"] == f"Für {card.masked}"
 
-        options = {"mail": {"subject": card.text, "html": f"<p>I have <i>{card.text}</i></p>", "cc": ["c@shop.example"]}}
+        options = {
+            "mail": {"subject": card.text, "html": f"<p>I have <i>{card.text}</i></p>", "cc": ["c@shop.example"]}
+        }
         agent.user.api.put(f"{agent.path}/mail-draft", {"text": card.text, "options": options})
         agent.reply("", **options)
         [sent] = mail.expect(1)
-        assert (sent["Subject"], sent["Cc"], sent["In-Reply-To"]) == (card.masked, "c@shop.example", message["Message-ID"])
+        assert (sent["Subject"], sent["Cc"], sent["In-Reply-To"]) == (
+            card.masked,
+            "c@shop.example",
+            message["Message-ID"],
+        )
         assert f"<i>{card.masked}</i>" in html_of(sent).replace("em>", "i>") and not re.search(card.pattern, str(sent))
     assert card.traces(stack) == []
 
@@ -130,7 +138,10 @@ def test_case_data_and_customer_fields_are_masked_and_keep_their_ids(stack, cent
     masked = {"payment": f"Visa {card.masked}", "cvc": "•••", "orderNumber": order}
     item = {"name": f"Refund {card.digits}", "queue": centre.queue(), "externalTag": order, "attributes": data}
     created = centre.integration.post("/workitems", item)
-    lines = {"content": json.dumps(item | {"externalTag": "second"}), "headers": {"Content-Type": "application/x-ndjson"}}
+    lines = {
+        "content": json.dumps(item | {"externalTag": "second"}),
+        "headers": {"Content-Type": "application/x-ndjson"},
+    }
     batched = centre.integration.call("POST", "/workitems/batch", **lines)["item"]
     customer = centre.admin.get(f"/customers/{centre.customer('Maya', attributes=data, externalIds=[order])}")
     worktype = centre.create("worktypes", "Refunds", division=centre.division, defaults={"queue": centre.queue()})
@@ -138,7 +149,11 @@ def test_case_data_and_customer_fields_are_masked_and_keep_their_ids(stack, cent
     centre.integration.post(f"/capture-points/{point}/batch?waitSeconds=50", [{"name": f"Captured {card.text}"}])
 
     assert created["attributes"] == batched["attributes"] == customer["attributes"] == masked
-    assert (created["name"], created["externalTag"], customer["externalIds"]) == (f"Refund {card.masked}", order, [order])
+    assert (created["name"], created["externalTag"], customer["externalIds"]) == (
+        f"Refund {card.masked}",
+        order,
+        [order],
+    )
     names = [item["name"] for item in centre.admin.get("/workitems", queue=centre.queue())["items"]]
     assert f"Captured {card.masked}" in names and card.traces(stack) == []
 
@@ -146,7 +161,9 @@ def test_case_data_and_customer_fields_are_masked_and_keep_their_ids(stack, cent
 def test_a_flow_that_asks_for_a_card_on_a_channel_still_gets_it(stack, centre):
     card, queue = Card(), centre.queue()
     question = step("card", "ask", text="Your card?", sensitive=True, saveAs="card", invalid="wrong")
-    check = step("check", "branch", cases=[{"when": f"card.startsWith('{card.digits[:6]}')", "next": "right"}], next="wrong")
+    check = step(
+        "check", "branch", cases=[{"when": f"card.startsWith('{card.digits[:6]}')", "next": "right"}], next="wrong"
+    )
     ends = [step("right", "say", text="Paid"), step("wrong", "transfer", queue=queue)]
     with OpenMessaging(centre) as provider:
         customer = provider.new_customer()

@@ -29,7 +29,9 @@ def texts(api, id):
 def mail_with(api, messages):
     """Returns a conversation whose subject repeats its first message. The subject goes when the copy is complete."""
     api.put("/queues/mail", {"name": "Mail"})
-    id = api.post("/conversations", {"mediaType": "email", "queue": "mail", "attributes": {"subject": messages[0]}})["id"]
+    id = api.post("/conversations", {"mediaType": "email", "queue": "mail", "attributes": {"subject": messages[0]}})[
+        "id"
+    ]
     for text in messages:
         api.post(f"/conversations/{id}/messages", {"text": text, "from": "customer"})
     return id

@@ -66,7 +66,9 @@ def test_a_message_leaves_the_transcript_and_everything_derived_from_it(stack, c
     agent.api.post(f"/segments/{segment}/wrap-up", {"code": assisted.codes["Refund"], "notes": f"{secret}. Refunded."})
     interaction = quality.analysed(chat.id)
     copies = {"assist_examples", "bot_sessions", "knowledge_queries", "quality_transcripts", "search_conversations"}
-    until_equal(lambda: (copies | ({"assist_summaries"} if marker in summary else set())) - set(traces(stack, marker)), set())
+    until_equal(
+        lambda: (copies | ({"assist_summaries"} if marker in summary else set())) - set(traces(stack, marker)), set()
+    )
     before, number = centre.transcript(chat.id), number_of(centre, chat.id, secret)
 
     redaction = redact(supervisor, chat.id, message=number)
@@ -78,12 +80,18 @@ def test_a_message_leaves_the_transcript_and_everything_derived_from_it(stack, c
     until(lambda: "refund" in agent.api.get(f"{chat.path}/summaries")["summaries"][0]["text"], "the new summary")
     until_equal(lambda: [line["text"] for line in quality.detail(interaction)["lines"]], [text for _, text in after])
     until_equal(lambda: (found(agent.api, marker), found(agent.api, "parcel")), ([], [chat.id]))
-    [event] = until(lambda: [each.event for each in receiver.requests if each.name == "conversation.redacted"], "the event")
+    [event] = until(
+        lambda: [each.event for each in receiver.requests if each.name == "conversation.redacted"], "the event"
+    )
     assert event["data"] == {"number": number} and not any(marker.encode() in each.body for each in receiver.requests)
 
     assert redact(supervisor, chat.id, message=number) == redaction
     [entry] = centre.admin.get("/audit", changes="all", who=supervisor.id)["items"]
-    assert (entry["what"], entry["change"]["id"], entry["change"]["after"]) == ("redaction.requested", chat.id, {"number": number})
+    assert (entry["what"], entry["change"]["id"], entry["change"]["after"]) == (
+        "redaction.requested",
+        chat.id,
+        {"number": number},
+    )
 
 
 def test_a_file_or_a_note_goes_alone(stack, centre, supervisor):
@@ -161,7 +169,9 @@ def test_a_reply_that_has_not_left_is_not_sent(centre, supervisor):
         until_equal(lambda: provider.texts(customer), ["Sorry"])
 
 
-def test_it_is_refused_under_a_legal_hold_without_the_right_and_for_what_does_not_exist(centre, other_centre, supervisor):
+def test_it_is_refused_under_a_legal_hold_without_the_right_and_for_what_does_not_exist(
+    centre, other_centre, supervisor
+):
     chat = centre.chat("Evidence")
     path = f"{chat.path}/redactions"
     refused(chat.agent.api.request("POST", path, {"message": 1}), 403)

@@ -70,7 +70,10 @@ def test_uploads_are_refused_with_the_reason(stack, centre):
         detail = refused(api.upload(path, "invoice.txt", MALWARE), 422, "file-refused")["detail"]
         assert detail == f"The file contains malware ({SIGNATURE}). It was not stored."
         assert api.upload(path, "invoice.txt", b"x" * (STREAM_LIMIT // 2)).status_code == 201
-    assert "too large for the virus scanner" in refused(chat.visitor.upload("big.txt", b"x" * 4 * STREAM_LIMIT), 422)["detail"]
+    assert (
+        "too large for the virus scanner"
+        in refused(chat.visitor.upload("big.txt", b"x" * 4 * STREAM_LIMIT), 422)["detail"]
+    )
     assert not has_malware(stack)
 
 
