@@ -82,3 +82,8 @@ extension ConversationNames {
         ["agents": agents, "queues": queues, "skills": skills, "wrapUpCodes": wrapUpCodes]
     }
 }
+
+/// For JSON that another route describes.
+extension JSONValue: SchemaLeaf {
+    package static func describe(with probe: SchemaProbe) -> (Schema, Any) { (.anything, JSONValue.null) }
+}
