@@ -6,6 +6,7 @@ import { formatDateTime, formatTime } from "../text";
 import { Icon } from "../ui";
 import { AttachmentContent } from "./content/AttachmentContent";
 import { TextContent } from "./content/TextContent";
+import { fileKey, isRedactedText } from "./redaction/target";
 import { t } from "./texts";
 import "./Bubble.css";
 
@@ -63,13 +64,13 @@ export function Bubble({
       </p>
       {body(
         text && (
-          <div className="message-bubble" title={formatDateTime(time, timeZone)}>
+          <div className="message-bubble" data-redacted={isRedactedText(text)} title={formatDateTime(time, timeZone)}>
             <TextContent text={text} isFormatted={isFormatted} />
           </div>
         ),
       )}
-      {files?.attachments.map((attachment) => (
-        <AttachmentContent key={attachment.url} conversation={files.conversation} attachment={attachment} />
+      {files?.attachments.map((attachment, index) => (
+        <AttachmentContent key={fileKey(attachment, index)} conversation={files.conversation} attachment={attachment} />
       ))}
       {children}
       {footer && <div className="message-footer">{footer}</div>}

@@ -11,6 +11,9 @@ export { isImage, storedFileAddress, storedFileId, storedFileReference } from ".
 export { JourneyList } from "./JourneyList";
 export { summariseJourney } from "./journey";
 export { NoteForm } from "./NoteForm";
+export { RedactButton, redactLabel } from "./redaction/RedactButton";
+export { RedactDialog } from "./redaction/RedactDialog";
+export { canRedact, fileKey } from "./redaction/target";
 export { ScriptForm } from "./script/ScriptForm";
 export { ScriptSession } from "./script/ScriptSession";
 export { isSpoken, readSpoken } from "./spoken";

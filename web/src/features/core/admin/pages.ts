@@ -1,5 +1,6 @@
 import channelsIcon from "icons/broadcast.svg";
 import auditIcon from "icons/clock-history.svg";
+import sensitiveIcon from "icons/credit-card.svg";
 import clusterIcon from "icons/hdd-stack.svg";
 import statusIcon from "icons/heart-pulse.svg";
 import retentionIcon from "icons/hourglass-split.svg";
@@ -26,6 +27,8 @@ import { RecoveryPage } from "./recovery/RecoveryPage";
 import { t as recoveryText } from "./recovery/texts";
 import { RetentionPage } from "./retention/RetentionPage";
 import { t as retentionText } from "./retention/texts";
+import { SensitiveTextPage } from "./sensitive/SensitiveTextPage";
+import { t as sensitiveText } from "./sensitive/texts";
 import { StatusPage } from "./status/StatusPage";
 import { t as statusText } from "./status/texts";
 import { TelephonyPage } from "./telephony/TelephonyPage";
@@ -85,6 +88,14 @@ export const otherPages: OtherPage[] = [
     icon: retentionIcon,
     allows: ({ permissions }) => permissions.includes("retention.read"),
     Page: RetentionPage,
+  },
+  {
+    id: "sensitive-text",
+    group: "system",
+    title: sensitiveText("title"),
+    icon: sensitiveIcon,
+    allows: ({ clusterRoles }) => clusterRoles.includes("admin"),
+    Page: SensitiveTextPage,
   },
   {
     id: "audit",

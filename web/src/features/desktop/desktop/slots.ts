@@ -8,6 +8,7 @@ import { MacroTool } from "./macros/MacroTool";
 import type { Work } from "./model/work";
 import { CreateTask } from "./task/CreateTask";
 import { copyText, type MessageAction } from "./thread/messageAction";
+import { redact } from "./thread/redact";
 
 /**
  * Mounted while a conversation is open, also after its end. A tool calls `useCommands` with `menu` to add entries to
@@ -19,7 +20,7 @@ export const conversationTools: ComponentType<{ work: Work }>[] = [FollowUpTool,
 export const nameBadges: ComponentType<{ work: Work }>[] = [UnverifiedBadge];
 
 /** The menu of a stored message or note. */
-export const messageActions: MessageAction[] = [copyText];
+export const messageActions: MessageAction[] = [copyText, redact];
 
 /** Below the agent's conversations. Each renders a `WorkGroup`, or nothing. */
 export const workGroups: ComponentType<{ selected: string | undefined }>[] = [SnoozedList];

@@ -2,6 +2,7 @@ import { useState } from "react";
 import type { Attachment } from "../../api/generated";
 import { safeUrl } from "../../text/links";
 import { isImage, storedFileAddress } from "../files";
+import { RedactedFile } from "../redaction/RedactButton";
 import { FileContent } from "./FileContent";
 import { ImageContent } from "./ImageContent";
 import { MediaContent } from "./MediaContent";
@@ -11,6 +12,7 @@ import "./Attachments.css";
 /** Shows images, audio and video from our own store. Everything else is a link, so that nothing loads from another host. */
 export function AttachmentContent({ conversation, attachment }: { conversation: string; attachment: Attachment }) {
   const { name, contentType, url } = attachment;
+  if (attachment.redacted) return <RedactedFile />;
   const stored = storedFileAddress(conversation, url);
   if (!stored) return <FileContent name={name} address={safeUrl(url)} isOutside />;
   return <StoredFile name={name} contentType={contentType} address={stored} />;

@@ -1,4 +1,4 @@
-import type { Message, Note } from "../../api/generated";
+import type { Attachment, Message, Note } from "../../api/generated";
 
 const placeholder = "[Redacted]";
 
@@ -12,6 +12,9 @@ export interface RedactionTarget {
 }
 
 export const isRedactedText = (text: string) => text === placeholder;
+
+/** Redacted files have no address of their own. */
+export const fileKey = ({ url, redacted }: Attachment, index: number) => (redacted ? index : url);
 
 /** Whether the user may redact, and the target has something left to remove. */
 export function canRedact({ message, note }: Omit<RedactionTarget, "conversation">, permissions: readonly string[]) {

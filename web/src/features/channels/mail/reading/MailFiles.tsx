@@ -1,5 +1,5 @@
 import type { MailBody } from "../../../../shared/api/generated";
-import { AttachmentContent, isImage, type ShownHtml } from "../../../../shared/conversation";
+import { AttachmentContent, fileKey, isImage, type ShownHtml } from "../../../../shared/conversation";
 import type { MailProps } from "./MailCard";
 
 interface MailFilesProps extends Pick<MailProps, "conversation" | "attachments"> {
@@ -17,8 +17,8 @@ export function MailFiles({ conversation, attachments, awaitsHtml, body, shown }
   );
   return files.length === 0 ? null : (
     <div className="mail-files">
-      {files.map((attachment) => (
-        <AttachmentContent key={attachment.url} conversation={conversation} attachment={attachment} />
+      {files.map((attachment, index) => (
+        <AttachmentContent key={fileKey(attachment, index)} conversation={conversation} attachment={attachment} />
       ))}
     </div>
   );

@@ -42,7 +42,7 @@ const fixedKinds = {
     "worktype",
     "wrapUpCode",
   ],
-  cluster: ["backup", "cluster", "erasureParticipant", "joinToken", "node", "operation", "shard"],
+  cluster: ["backup", "cluster", "erasureParticipant", "joinToken", "node", "operation", "redaction", "shard"],
   applications: [
     "users",
     "scim-groups",

@@ -53,6 +53,7 @@ export const t = defineTexts({
   "kind.joinToken": "Join token",
   "kind.node": "Node",
   "kind.operation": "Operation",
+  "kind.redaction": "Redaction",
   "kind.shard": "Shard",
   "kind.report-exports": "Report export",
   "kind.report-downloads": "Report download",

@@ -34,6 +34,9 @@ export const fieldHints: Record<string, Schema> = {
   waitSeconds: text("Wait (seconds)"),
   supplementary: text("Supplementary", "A queue may drop this skill after a wait."),
   country: text("Country", "A code such as DE, for phone numbers without a country prefix."),
+  cardNumbers: text("Card numbers", "Masking keeps only the last four digits of a payment card.", {
+    labels: { mask: "Mask before storing", keep: "Store as typed" },
+  }),
   start: text("Start", undefined, { "x-widget": "localTime" }),
   end: text("End", undefined, { "x-widget": "localTime" }),
   recurrence: text("Repeat rule", "An RFC 5545 rule, such as FREQ=YEARLY. Leave empty for a single date."),

@@ -72,6 +72,7 @@ export const permissionNames: Record<string, string> = {
   "macros.manage": "Change macros",
   "macros.read": "See and run macros",
   "mail.review": "Approve and reject outgoing mail",
+  "messages.redact": "Redact messages, notes and files",
   "metrics.read": "Read server metrics",
   "notifications.send": "Send SMS and email by API",
   "performance.manage": "Change how points are earned",

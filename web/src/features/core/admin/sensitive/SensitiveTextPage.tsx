@@ -32,7 +32,8 @@ export function SensitiveTextPage() {
         </Section>
         <Section title={t("redaction")} description={t("redactionHint")}>
           <p className="row">
-            <Link to="/admin/roles">{t("roles")}</Link>·<Link to="/admin/audit?kind=redaction">{t("audit")}</Link>
+            <Link to="/admin/roles">{t("roles")}</Link>·
+            <Link to="/admin/audit?source=cluster&kind=redaction">{t("audit")}</Link>
           </p>
         </Section>
         <Section title={t("scanning")} description={t("scanningHint")}>

@@ -1,6 +1,6 @@
 import copyIcon from "icons/arrow-up.svg";
 import editIcon from "icons/pencil.svg";
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { errorMessage } from "../../../../shared/api";
 import type { SegmentSummary } from "../../../../shared/api/generated";
 import { furtherParts, summaryOrigin } from "../../../../shared/conversation";
@@ -42,6 +42,14 @@ function SummaryFields({ work, summary, onCopy }: EditorProps & { summary: Segme
     unsaved?.texts ?? { text: summary.text, reason: summary.reason, resolution: summary.resolution },
   );
   const [isEditing, setEditing] = useState(unsaved !== undefined);
+  // A redaction replaces the summary, which may have quoted the message.
+  const { conversation, summaries } = work.data;
+  const stored = summaries?.summaries.find(({ segment }) => segment === summary.segment);
+  const replaced = conversation?.redactionCount && !stored?.isEdited ? stored : undefined;
+  const { text, reason = "", resolution = "" } = replaced ?? {};
+  useEffect(() => {
+    if (text !== undefined && !summaryEdits.unsaved.get().has(summary.segment)) setTexts({ text, reason, resolution });
+  }, [text, reason, resolution, summaryEdits, summary.segment]);
   const bind = (name: keyof SummaryTexts) => ({
     dir: "auto",
     value: texts[name],

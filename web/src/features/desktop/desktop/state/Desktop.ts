@@ -261,9 +261,11 @@ export class Desktop {
 
   private async receiveNote(id: string): Promise<void> {
     const live = this.live.get(id);
+    const known = live?.data.notes?.at(-1)?.id;
     await live?.reloadNotes();
     const note = live?.data.notes?.at(-1);
-    if (note?.kind === "consult" && note.author.id !== this.me) this.signalMessage(id, noteSummary(note));
+    if (note?.kind === "consult" && note.id !== known && note.author.id !== this.me)
+      this.signalMessage(id, noteSummary(note));
   }
 
   private signalMessage(conversation: string, text: string): void {

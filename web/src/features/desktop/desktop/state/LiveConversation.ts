@@ -45,6 +45,8 @@ export class LiveConversation {
   private hasSpokenFailed = false;
   /** The delivery states of messages from this number on may have changed. */
   private staleFrom = Infinity;
+  /** Whether a redaction may have changed any of the loaded messages. */
+  private isRedactionDue = false;
 
   constructor(
     id: string,
@@ -130,10 +132,13 @@ export class LiveConversation {
         conversation.customerUnverified !== this.data.conversation?.customerUnverified;
       const isNewlyErased = conversation.identification === "forgotten" && !this.isErased;
       if (isNewlyErased && this.data.conversation) this.dropContent();
+      const isNewlyRedacted = (conversation.redactionCount ?? 0) > (this.data.conversation?.redactionCount ?? 0);
       const parts = known && { ...known.parts, ...(customer && { customer }) };
       this.update({ conversation, names, ...task, ...parts, conversationError: undefined });
       if (!this.data.channel || this.isChannelDue) this.reloadChannel();
-      if (!this.data.spoken) this.reloadSpoken();
+      if (!this.data.spoken || isNewlyRedacted) this.reloadSpoken();
+      this.isRedactionDue ||= isNewlyRedacted;
+      if (isNewlyRedacted) this.reloadMessages();
       if (hasNewCustomer && !customer) this.reloadCustomer();
       const { queue, owner, customerId, identification, attributes } = conversation;
       const inputs = JSON.stringify([queue, owner, customerId, identification, attributes]);
@@ -186,8 +191,10 @@ export class LiveConversation {
 
   readonly reloadSpoken = reloader(
     async () => {
-      const { id, conversation, spoken = [] } = this.data;
+      const { id, conversation } = this.data;
       if (!isSpoken(conversation?.mediaType)) return;
+      // The hint for a redacted line is the same as for a new one.
+      const spoken = (!conversation?.redactionCount && this.data.spoken) || [];
       this.update({ spoken: [...spoken, ...(await readSpoken(id, spoken.at(-1)?.number))] });
       this.hasSpokenFailed = false;
     },
@@ -315,10 +322,12 @@ export class LiveConversation {
   }
 
   private async loadDeliveries(): Promise<void> {
+    const isRedactionDue = this.isRedactionDue;
     const oldest = this.data.transcript?.messages.find(
-      ({ number, delivery }) => number >= this.staleFrom && delivery && delivery.state !== "read",
+      ({ number, delivery }) => isRedactionDue || (number >= this.staleFrom && delivery && delivery.state !== "read"),
     );
     this.staleFrom = Infinity;
+    this.isRedactionDue = false;
     if (!oldest) return;
     this.isReadingDeliveries = true;
     try {
@@ -331,6 +340,7 @@ export class LiveConversation {
       } while (cursor);
     } catch (error) {
       this.staleFrom = Math.min(this.staleFrom, oldest.number);
+      this.isRedactionDue ||= isRedactionDue;
       throw error;
     } finally {
       this.isReadingDeliveries = false;

@@ -4,7 +4,7 @@ import { useState } from "react";
 import { api, hasStatus, readPages, useLoad } from "../../../../shared/api";
 import type { Message, SpokenMessage } from "../../../../shared/api/generated";
 import { TranscriptMessage } from "../../../../shared/channels";
-import { Bubble, placeSummaries, SummaryCard } from "../../../../shared/conversation";
+import { Bubble, placeSummaries, RedactButton, SummaryCard } from "../../../../shared/conversation";
 import { Button, DeliveryStatus, EmptyState, WhenLoaded } from "../../../../shared/ui";
 import { t } from "./texts";
 
@@ -41,6 +41,9 @@ export function Transcript({ id, hasCalls, agentName, timeZone }: TranscriptProp
     return <EmptyState icon={chatIcon} title={t("noTranscript")} description={t("unavailable")} />;
   if (messages.data?.written.length === 0 && messages.data.spoken.length === 0)
     return <EmptyState icon={chatIcon} title={t(hasCalls ? "notTranscribed" : "noMessages")} />;
+  const reload = () => {
+    for (const part of [messages, channel, summaries]) part.reload();
+  };
   const authorOf = ({ from, agent }: Message | SpokenMessage) => (agent ? agentName(agent) : t(from));
   return (
     <WhenLoaded result={messages}>
@@ -64,6 +67,7 @@ export function Transcript({ id, hasCalls, agentName, timeZone }: TranscriptProp
               messages={written}
               author={authorOf(message)}
               timeZone={timeZone}
+              actions={<RedactButton conversation={id} message={message} onDone={reload} />}
               footer={message.delivery?.state === "failed" && <DeliveryStatus {...message.delivery} />}
             />
           ))}
@@ -75,6 +79,7 @@ export function Transcript({ id, hasCalls, agentName, timeZone }: TranscriptProp
               author={authorOf(message)}
               isGrouped={false}
               timeZone={timeZone}
+              actions={<RedactButton conversation={id} message={message} isSpoken onDone={reload} />}
             />
           ))}
         </>

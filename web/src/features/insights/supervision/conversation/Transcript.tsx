@@ -7,6 +7,7 @@ import {
   NoteForm,
   type PlacedSummary,
   placeSummaries,
+  RedactButton,
   readSpoken,
   SummaryCard,
 } from "../../../../shared/conversation";
@@ -19,10 +20,10 @@ const slowPollMs = 5000;
 
 /** The newest messages with the internal notes and summaries between them, and a field for a new note. */
 export function Transcript({ conversation, names }: { conversation: Conversation; names?: ConversationNames }) {
-  const { id, messageCount } = conversation;
+  const { id, messageCount, redactionCount } = conversation;
   const messages = useLoad(
     (signal) => api.get("/conversations/{id}/messages", { path: { id }, query: { limit: messageLimit }, signal }),
-    [messageCount],
+    [messageCount, redactionCount],
     { keepPrevious: true },
   );
   const spoken = usePolled(async () => (isSpoken(conversation.mediaType) ? readSpoken(id) : []), [id]);
@@ -49,8 +50,13 @@ export function Transcript({ conversation, names }: { conversation: Conversation
   const bubble = (entry: Message | Note | PlacedSummary) => {
     if ("key" in entry) return <SummaryCard key={entry.key} entry={entry} agentName={agentName} />;
     const shared = { time: entry.time, text: entry.text, isGrouped: false };
-    if ("kind" in entry)
-      return <Bubble key={`note-${entry.id}`} from={entry.kind} author={entry.author.name} {...shared} />;
+    if ("kind" in entry) {
+      const actions = <RedactButton conversation={id} note={entry} onDone={notes.reload} />;
+      return (
+        <Bubble key={`note-${entry.id}`} from={entry.kind} author={entry.author.name} actions={actions} {...shared} />
+      );
+    }
+    const isCall = spoken.data?.includes(entry);
     const { number, from, agent, delivery } = entry;
     const sender = agent ? agentName(agent) : t("automatic");
     return (
@@ -61,6 +67,14 @@ export function Transcript({ conversation, names }: { conversation: Conversation
         message={entry}
         messages={messages.data?.items ?? []}
         author={from === "customer" ? customerOf(conversation) : sender}
+        actions={
+          <RedactButton
+            conversation={id}
+            message={entry}
+            isSpoken={isCall}
+            onDone={(isCall ? spoken : messages).reload}
+          />
+        }
         footer={delivery?.state === "failed" && <DeliveryStatus {...delivery} />}
       />
     );
