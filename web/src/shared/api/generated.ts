@@ -144,6 +144,7 @@ export type AgendaEntry = {
 };
 
 export type Agent = {
+  awayReason?: string | null;
   division?: string | null;
   groups?: string[] | null;
   id: string;
@@ -162,6 +163,7 @@ export type Agent = {
 };
 
 export type AgentActivity = {
+  awayReason?: string | null;
   division?: string | null;
   freeFor: string[];
   id: string;
@@ -484,7 +486,7 @@ export type AssumedHandleSeconds = {
   workitem?: number | null;
 };
 
-export type Attachment = { contentType: string; name: string; url: string };
+export type Attachment = { contentType: string; name: string; redacted?: boolean | null; url: string };
 
 export type AttemptLimits = { perContact?: number | null; perDay?: number | null; perNumber?: number | null };
 
@@ -528,7 +530,12 @@ export type AuditEntry = {
   who: string;
 };
 
-export type AuditEntryPage = { asOf: string; items: AuditEntry[]; nextCursor?: string | null };
+export type AuditEntryPage = {
+  asOf: string;
+  items: AuditEntry[];
+  nextCursor?: string | null;
+  unreadable?: string[] | null;
+};
 
 export type AuditedChange = {
   action: string;
@@ -536,7 +543,7 @@ export type AuditedChange = {
   before?: unknown;
   division?: string | null;
   id: string;
-  kind: "agent" | "decisionTable" | "eventType" | "group" | "members" | "organization" | "queue" | "rulesSchema" | "schedule" | "serviceLine" | "skill" | "treatment" | "utilization" | "workbin" | "worktype" | "wrapUpCode" | "backup" | "cluster" | "erasureParticipant" | "joinToken" | "node" | "operation" | "shard";
+  kind: "agent" | "decisionTable" | "eventType" | "group" | "members" | "organization" | "queue" | "rulesSchema" | "schedule" | "serviceLine" | "skill" | "treatment" | "utilization" | "workbin" | "worktype" | "wrapUpCode" | "backup" | "cluster" | "erasureParticipant" | "joinToken" | "node" | "operation" | "redaction" | "shard";
   truncated?: boolean | null;
   version?: number | null;
 };
@@ -555,6 +562,26 @@ export type AuthenticationStatistics = {
 };
 
 export type AuthenticationStatisticsList = { items: AuthenticationStatistics[]; nextCursor?: string | null };
+
+export type AwayReason = {
+  division?: string | null;
+  id: string;
+  limitMinutes?: number | null;
+  name: string;
+  presence?: "away" | "busy" | "break" | "meal" | "meeting" | "training" | null;
+};
+
+export type AwayReasonChoice = { awayReason: string };
+
+export type AwayReasonInput = {
+  division?: string | null;
+  id?: string | null;
+  limitMinutes?: number | null;
+  name: string;
+  presence?: "away" | "busy" | "break" | "meal" | "meeting" | "training" | null;
+};
+
+export type AwayReasonList = { items: AwayReason[]; nextCursor?: string | null };
 
 export type BackupFileKey = { id: string };
 
@@ -577,7 +604,7 @@ export type BackupRecord = {
   customer?: string | null;
   format?: number | null;
   id: string;
-  kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript" | "workItem" | "workItemHistory";
+  kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript" | "workItem" | "workItemHistory" | "redaction";
 };
 
 export type BackupRecordPage = {
@@ -587,6 +614,14 @@ export type BackupRecordPage = {
   items: BackupRecord[];
   nextCursor?: string | null;
   unreadable?: string[] | null;
+};
+
+export type BackupRedactionPage = {
+  asOf: string;
+  cluster: string;
+  format: number;
+  items: BackupRecord[];
+  nextCursor?: string | null;
 };
 
 export type BackupRows = { content?: string | null; nextCursor?: string | null; table: string };
@@ -804,6 +839,27 @@ export type BrowserError = {
   name: string;
   source: "app" | "widget";
 };
+
+export type BulkRequest = {
+  action: "assign" | "move" | "prioritize" | "addLabels" | "removeLabels" | "snooze" | "end";
+  agent?: string | null;
+  conversations: string[];
+  force?: boolean | null;
+  labels?: string[] | null;
+  priority?: number | null;
+  queue?: string | null;
+  reason?: string | null;
+  until?: string | null;
+};
+
+export type BulkResult = {
+  conversation: string;
+  detail?: string | null;
+  outcome: "changed" | "unchanged" | "failed";
+  status?: number | null;
+};
+
+export type BulkResultList = { items: BulkResult[]; nextCursor?: string | null };
 
 export type BusinessUnit = {
   division?: string | null;
@@ -1321,6 +1377,18 @@ export type Card = {
 
 export type CardButton = { label: string; payload?: string | null; url?: string | null };
 
+export type CardCustomerChange = {
+  attributes?: Record<string, string> | null;
+  customer?: string | null;
+  emails?: string[] | null;
+  externalIds?: string[] | null;
+  handles?: string[] | null;
+  name?: string | null;
+  phones?: string[] | null;
+};
+
+export type CardMasking = { enabled: boolean };
+
 export type CascadeStep = {
   afterSeconds: number;
   dropSkills?: string[] | null;
@@ -1463,6 +1531,8 @@ export type ChannelSummary = {
 export type ChannelSummaryList = { items: ChannelSummary[]; nextCursor?: string | null };
 
 export type ChannelTest = { detail: string; succeeded: boolean };
+
+export type ChatRating = { agent: string; comment?: string | null; score: number; time: string };
 
 export type CheckStatus = {
   advice: string;
@@ -1801,6 +1871,7 @@ export type ContentLimits = {
   fileTypes: string[];
   labelLength: number;
   quickReplies: number;
+  stickers: boolean;
   textLength: number;
 };
 
@@ -1816,7 +1887,7 @@ export type ContinuityReportRow = {
   interactionType: string;
   reactive: boolean;
   sessions: number;
-  state: "new" | "scheduled" | "waiting" | "alerting" | "dialing" | "connected" | "held" | "parked" | "ended" | "selfService";
+  state: "new" | "scheduled" | "waiting" | "alerting" | "dialing" | "connected" | "held" | "parked" | "ended" | "selfService" | "snoozed";
 };
 
 export type ContinuitySession = {
@@ -1826,7 +1897,7 @@ export type ContinuitySession = {
   mediaType: "voice" | "callback" | "chat" | "message" | "email" | "social" | "workitem";
   nextTreatment?: string | null;
   reactive: boolean;
-  state: "new" | "scheduled" | "waiting" | "alerting" | "dialing" | "connected" | "held" | "parked" | "ended" | "selfService";
+  state: "new" | "scheduled" | "waiting" | "alerting" | "dialing" | "connected" | "held" | "parked" | "ended" | "selfService" | "snoozed";
 };
 
 export type ContinuitySessionPage = { asOf: string; items: ContinuitySession[]; nextCursor?: string | null };
@@ -1849,6 +1920,7 @@ export type Conversation = {
   erasedAt?: string | null;
   ewt?: WaitEstimate | null;
   externalId?: string | null;
+  followUp?: FollowUp | null;
   id: string;
   identification?: "known" | "anonymous" | "ambiguous" | "degraded" | "forgotten" | null;
   interactions: Interaction[];
@@ -1863,9 +1935,10 @@ export type Conversation = {
   position?: number | null;
   priority: number;
   queue: string;
+  redactionCount?: number | null;
   segments: Segment[];
   skills: unknown[];
-  state: "new" | "scheduled" | "waiting" | "alerting" | "dialing" | "connected" | "held" | "parked" | "ended" | "selfService";
+  state: "new" | "scheduled" | "waiting" | "alerting" | "dialing" | "connected" | "held" | "parked" | "ended" | "selfService" | "snoozed";
   transferredTo?: string | null;
   treatment?: AppliedTreatment | null;
   waitingSince?: string | null;
@@ -1932,7 +2005,12 @@ export type ConversationJourney = {
   items: JourneyEvent[];
   names: ConversationNames;
   nextCursor?: string | null;
+  unreadable?: string[] | null;
 };
+
+export type ConversationLabel = { color: string; id: string; name: string };
+
+export type ConversationLabelList = { items: ConversationLabel[]; nextCursor?: string | null };
 
 export type ConversationMail = { reviews: MailReview[]; sent: OutgoingMail[] };
 
@@ -1943,6 +2021,18 @@ export type ConversationNames = {
   wrapUpCodes: Record<string, string>;
 };
 
+export type ConversationOverview = {
+  customer?: unknown;
+  id: string;
+  marks?: ReadMarks | null;
+  messages: unknown;
+  names?: Record<string, Record<string, string>> | null;
+  notes?: Note[] | null;
+  parts: Record<string, unknown>;
+};
+
+export type ConversationOverviewList = { items: ConversationOverview[]; nextCursor?: string | null };
+
 export type ConversationPage = {
   asOf: string;
   items: Conversation[];
@@ -1950,7 +2040,30 @@ export type ConversationPage = {
   unreadable?: string[] | null;
 };
 
+export type ConversationSearchResults = {
+  isIndexComplete: boolean;
+  items: FoundConversation[];
+  nextCursor?: string | null;
+  unreadable: string[];
+  withGaps: string[];
+};
+
 export type ConversationSummaries = { botSessions: BotSession[]; summaries: SegmentSummary[] };
+
+export type ConversationTask = {
+  assigneeName?: string | null;
+  createdAt: string;
+  customerId?: string | null;
+  dueDate?: string | null;
+  id: string;
+  name: string;
+  queueName?: string | null;
+  readable: boolean;
+  status: string;
+  statusCategory: "open" | "inProgress" | "waiting" | "closed";
+};
+
+export type ConversationTaskList = { items: ConversationTask[] };
 
 export type ConversationVisit = { detail?: VisitDetail | null };
 
@@ -2040,6 +2153,15 @@ export type CustomerExport = { applications: Record<string, unknown[]>; isWhole:
 
 export type CustomerFacts = { abandonedContacts: number; pendingInteractions: number; repeatContacts: number };
 
+export type CustomerHistory = {
+  asOf: string;
+  isComplete: boolean;
+  items: HistoryEntry[];
+  names: ConversationNames;
+  nextCursor?: string | null;
+  total: number;
+};
+
 export type CustomerInput = {
   attributes?: Record<string, string> | null;
   consents?: Consent[] | null;
@@ -2052,7 +2174,7 @@ export type CustomerInput = {
   segment?: string | null;
 };
 
-export type CustomerLinkInput = { customer: string; unverified?: boolean | null };
+export type CustomerLinkInput = { customer: string; replaces?: string | null; unverified?: boolean | null };
 
 export type CustomerMatch = {
   emails?: string[] | null;
@@ -2063,6 +2185,10 @@ export type CustomerMatch = {
 };
 
 export type CustomerMatchList = { items: CustomerMatch[] };
+
+export type CustomerNote = { author?: string | null; authorName: string; id: string; text: string; time: string };
+
+export type CustomerNoteList = { items: CustomerNote[]; nextCursor?: string | null };
 
 export type CustomerPage = { asOf: string; items: Customer[]; nextCursor?: string | null };
 
@@ -2093,6 +2219,7 @@ export type CustomerReport = {
   omitsUnverified?: boolean | null;
   reasons: InterventionReason[];
   transcripts: Transcript[];
+  unreadable?: string[] | null;
   workItems: WorkItem[];
 };
 
@@ -2366,7 +2493,11 @@ export type DialingSettings = {
 
 export type DirectCallInput = { active: boolean };
 
-export type DirectStage = { backupQueue?: string | null; waitSeconds?: number | null };
+export type DirectStage = {
+  backupQueue?: string | null;
+  followUpWaitSeconds?: number | null;
+  waitSeconds?: number | null;
+};
 
 export type DirectoryEntry = {
   department?: string | null;
@@ -2673,6 +2804,8 @@ export type FacebookPageInput = {
 
 export type FacebookPageList = { items: FacebookPage[]; nextCursor?: string | null };
 
+export type FailedReplyInput = { agent?: string | null; queue?: string | null };
+
 export type FeedPage = { items: CloudEvent[]; next: string; unavailableShards?: number[] | null };
 
 export type FieldDifference = { after?: unknown; before?: unknown; field: string };
@@ -2962,6 +3095,15 @@ export type FlowVersionSummaryList = { items: FlowVersionSummary[]; nextCursor?:
 
 export type FlowVersionTotals = { totals: FlowTotals; version: number };
 
+export type FollowUp = {
+  agent?: string | null;
+  cause?: "due" | "reply" | "woken" | "reopened" | "replyFailed" | null;
+  failedMessage?: number | null;
+  returnedAt?: string | null;
+  since: string;
+  until?: string | null;
+};
+
 export type FollowUpInput = {
   note?: string | null;
   number: string;
@@ -3034,6 +3176,24 @@ export type ForecastWithReport = {
 export type ForgottenVisitor = { visitor: string };
 
 export type ForwardNumber = { number: string; ringSeconds?: number | null };
+
+export type FoundConversation = {
+  agent?: string | null;
+  agentName?: string | null;
+  channel?: string | null;
+  customer?: ListedCustomer | null;
+  hasGap: boolean;
+  id: string;
+  isShortened: boolean;
+  labels: ConversationLabel[];
+  mediaType: string;
+  queue: string;
+  queueName?: string | null;
+  snippet?: SearchSnippet | null;
+  state: "open" | "parked" | "snoozed" | "ended";
+  subject?: string | null;
+  time: string;
+};
 
 export type FoundCustomer = {
   emails: string[];
@@ -3170,6 +3330,8 @@ export type HeldCustomerPage = { asOf: string; items: HeldCustomer[]; nextCursor
 export type HeldTaskAction = { action: "retry" | "release" | "discard"; tasks?: string[] | null };
 
 export type HeldTaskCount = { count: number; hasMore: boolean };
+
+export type HistoryEntry = { conversation: Conversation; preview?: string | null };
 
 export type HistoryImportWithReport = {
   days: number;
@@ -3443,7 +3605,7 @@ export type Interaction = {
   priority: number;
   queue: string;
   segments: Segment[];
-  state: "new" | "scheduled" | "waiting" | "alerting" | "dialing" | "connected" | "held" | "parked" | "ended" | "selfService";
+  state: "new" | "scheduled" | "waiting" | "alerting" | "dialing" | "connected" | "held" | "parked" | "ended" | "selfService" | "snoozed";
   transferredTo?: string | null;
   waitingSince?: string | null;
 };
@@ -3591,7 +3753,12 @@ export type JourneyEventLine = {
   type: string;
 };
 
-export type JourneyEventPage = { asOf: string; items: JourneyEvent[]; nextCursor?: string | null };
+export type JourneyEventPage = {
+  asOf: string;
+  items: JourneyEvent[];
+  nextCursor?: string | null;
+  unreadable?: string[] | null;
+};
 
 export type JourneyFilter = {
   comparison?: "is" | "isNot" | "contains" | "atLeast" | "atMost" | null;
@@ -3691,6 +3858,26 @@ export type KnowledgeSearch = {
   record?: boolean | null;
   threshold?: number | null;
 };
+
+export type Label = {
+  color?: string | null;
+  description?: string | null;
+  division?: string | null;
+  id: string;
+  name: string;
+};
+
+export type LabelChange = { add?: string[] | null; remove?: string[] | null };
+
+export type LabelInput = {
+  color?: string | null;
+  description?: string | null;
+  division?: string | null;
+  id?: string | null;
+  name: string;
+};
+
+export type LabelList = { items: Label[]; nextCursor?: string | null };
 
 export type LastAgentStage = { waitSeconds?: number | null };
 
@@ -3852,6 +4039,13 @@ export type ListImportWithReport = {
   updated: number;
 };
 
+export type ListedCustomer = {
+  address?: string | null;
+  id?: string | null;
+  isUnverified: boolean;
+  name?: string | null;
+};
+
 export type ListenedPost = {
   account: string;
   author: string;
@@ -3935,6 +4129,7 @@ export type LiveAdherence = {
 };
 
 export type LiveAgent = {
+  awayReason?: string | null;
   id: string;
   inHand: LiveWork[];
   name: string;
@@ -3972,9 +4167,49 @@ export type LiveStatistics = {
 
 export type LiveWork = { conversation: string; mediaType: string; state: string };
 
-export type MailBody = { html?: string | null; images: InlineMailImage[]; quotedText?: string | null };
+export type Macro = {
+  actions: MacroAction[];
+  description?: string | null;
+  division?: string | null;
+  id: string;
+  name: string;
+};
 
-export type MailDefaults = { headings: MailHeading[]; inReplyTo?: number | null; signature?: string | null };
+export type MacroAction = {
+  agent?: string | null;
+  labels?: string[] | null;
+  minutes?: number | null;
+  queue?: string | null;
+  response?: string | null;
+  text?: string | null;
+  type: "reply" | "insert" | "note" | "addLabels" | "removeLabels" | "transfer" | "snooze" | "end";
+  wrapUpCode?: string | null;
+};
+
+export type MacroInput = {
+  actions: MacroAction[];
+  description?: string | null;
+  division?: string | null;
+  id?: string | null;
+  name: string;
+};
+
+export type MacroList = { items: Macro[]; nextCursor?: string | null };
+
+export type MailBody = {
+  html?: string | null;
+  images: InlineMailImage[];
+  inlineFiles: string[];
+  quotedText?: string | null;
+  signatureHtml?: string | null;
+};
+
+export type MailDefaults = {
+  headings: MailHeading[];
+  inReplyTo?: number | null;
+  signature?: string | null;
+  signatureHtml?: string | null;
+};
 
 export type MailDraft = { files: StoredFile[]; options: ReplyOptions; text: string };
 
@@ -3992,9 +4227,14 @@ export type MailOptions = {
   action?: "reply" | "replyAll" | "forward" | null;
   bcc?: string[] | null;
   cc?: string[] | null;
+  html?: string | null;
   subject?: string | null;
   to?: string[] | null;
 };
+
+export type MailRecipient = { address: string };
+
+export type MailRecipientList = { items: MailRecipient[]; nextCursor?: string | null };
 
 export type MailReview = {
   agent: string;
@@ -4027,6 +4267,7 @@ export type MailSendingSettings = {
   quoteHistory?: boolean | null;
   review?: MailReviewRule[] | null;
   signature?: string | null;
+  signatureHtml?: string | null;
 };
 
 export type MailServer = {
@@ -4037,7 +4278,7 @@ export type MailServer = {
   username?: string | null;
 };
 
-export type MailSignature = { text: string };
+export type MailSignature = { html?: string | null; text: string };
 
 export type Mailbox = {
   address: string;
@@ -4197,6 +4438,10 @@ export type Membership = {
   ring?: number | null;
 };
 
+export type MentionChoice = { handle: string; id: string; name: string };
+
+export type MentionChoiceList = { items: MentionChoice[]; nextCursor?: string | null };
+
 export type MenuLevel1 = { options: MenuOptionLevel1[] };
 
 export type MenuLevel2 = { options: MenuOptionLevel2[] };
@@ -4264,6 +4509,7 @@ export type Message = {
   number: number;
   payload?: string | null;
   quickReplies?: QuickReply[] | null;
+  redacted?: boolean | null;
   text: string;
   time: string;
 };
@@ -4285,7 +4531,12 @@ export type MessageInput = {
   text: string;
 };
 
-export type MessagePage = { asOf: string; items: Message[]; nextCursor?: string | null };
+export type MessagePage = {
+  asOf: string;
+  items: Message[];
+  nextCursor?: string | null;
+  unreadable?: string[] | null;
+};
 
 export type MessageTemplate = { language: string; name: string; parameters: string[]; text: string };
 
@@ -4346,6 +4597,16 @@ export type NewCalibration = { agent?: string | null; evaluators: string[]; form
 
 export type NewCall = { conversation?: string | null; queue?: string | null; to?: string | null };
 
+export type NewCardCustomer = {
+  attributes?: Record<string, string> | null;
+  emails?: string[] | null;
+  externalIds?: string[] | null;
+  handles?: string[] | null;
+  name?: string | null;
+  phones?: string[] | null;
+  replaces?: string | null;
+};
+
 export type NewChannelConsent = { address: string; channel: string; state: "optedIn" | "optedOut" };
 
 export type NewChannelConversation = { clientId: string; queue?: string | null; to: string };
@@ -4355,6 +4616,8 @@ export type NewClientSecret = { expiresInDays?: number | null };
 export type NewCoachingNote = { isPrivate?: boolean | null; text: string };
 
 export type NewContacts = { contacts: Record<string, string>[]; first?: boolean | null };
+
+export type NewCustomerNote = { clientId: string; text: string };
 
 export type NewDoNotContactEntries = { addresses: string[]; expiresAt?: string | null };
 
@@ -4500,6 +4763,7 @@ export type Note = {
   clientId: string;
   id: string;
   kind: "note" | "consult";
+  mentions?: NoteMention[] | null;
   text: string;
   time: string;
 };
@@ -4507,6 +4771,8 @@ export type Note = {
 export type NoteAuthor = { id: string; name: string };
 
 export type NoteList = { items: Note[]; nextCursor?: string | null };
+
+export type NoteMention = { id: string; name: string; text: string };
 
 export type NotificationDraft = {
   html?: string | null;
@@ -4589,6 +4855,7 @@ export type Offer = {
   customer?: OfferCustomer | null;
   decisions?: TableDecision[] | null;
   degraded?: boolean | null;
+  followUp?: boolean | null;
   mediaType: string;
   offerId: string;
   queue: string;
@@ -4741,6 +5008,7 @@ export type OperationSummary = {
 };
 
 export type Organization = {
+  cardNumbers?: "mask" | "keep" | null;
   conversationDays?: number | null;
   country?: string | null;
   journeyDays?: number | null;
@@ -4779,6 +5047,7 @@ export type OutcomeModelReport = {
 export type OutgoingMail = {
   heading: MailHeading;
   inReplyTo?: number | null;
+  isFormatted?: boolean | null;
   messageId: string;
   number: number;
   signature?: string | null;
@@ -4891,7 +5160,7 @@ export type PaymentStatistics = {
 
 export type PaymentStatisticsList = { items: PaymentStatistics[]; nextCursor?: string | null };
 
-export type PermissionInfo = { id: string; roles: string[] };
+export type PermissionInfo = { id: string; optionalRoles: string[]; roles: string[] };
 
 export type PermissionInfoList = { items: PermissionInfo[]; nextCursor?: string | null };
 
@@ -5110,6 +5379,7 @@ export type PreferredAgentRule = { any?: boolean | null; minimumScore?: number |
 export type PreferredStage = { asksSkills?: boolean | null; rules?: PreferredAgentRule[] | null };
 
 export type PresenceInput = {
+  awayReason?: string | null;
   onQueue: boolean;
   presence: "available" | "busy" | "away" | "break" | "meal" | "meeting" | "training" | "offline";
   reason?: string | null;
@@ -5455,6 +5725,18 @@ export type RecordingList = { items: Recording[]; nextCursor?: string | null };
 
 export type RecordingPause = { paused: boolean };
 
+export type Redaction = {
+  conversation: string;
+  file?: number | null;
+  message?: number | null;
+  record?: string | null;
+  time: string;
+};
+
+export type RedactionInput = { file?: number | null; message?: number | null; record?: string | null };
+
+export type RedactionPage = { asOf: string; items: Redaction[]; nextCursor?: string | null };
+
 export type RefusedRow = { column?: string | null; line: number; reason: string };
 
 export type RelayServer = { id: string; name: string; url: string };
@@ -5462,6 +5744,12 @@ export type RelayServer = { id: string; name: string; url: string };
 export type RelayServerInput = { id?: string | null; name: string; sharedSecret?: string | null; url: string };
 
 export type RelayServerList = { items: RelayServer[]; nextCursor?: string | null };
+
+export type RemotePicture = { failure?: string | null; source: string; url?: string | null };
+
+export type RemotePictures = { pictures: RemotePicture[] };
+
+export type ReopenInput = { queue?: string | null; reason?: string | null };
 
 export type ReplayCounts = {
   abandoned: number[];
@@ -5606,7 +5894,7 @@ export type RestoredRecord = {
   format?: number | null;
   id: string;
   keys?: string | null;
-  kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript" | "workItem" | "workItemHistory";
+  kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript" | "workItem" | "workItemHistory" | "redaction";
 };
 
 export type RetainedData = {
@@ -5693,6 +5981,12 @@ export type RoleInput = {
 };
 
 export type RoleList = { items: Role[]; nextCursor?: string | null };
+
+export type RoleOptions = { id: string; permissions: string[] };
+
+export type RoleOptionsInput = { id?: string | null; permissions: string[] };
+
+export type RoleOptionsList = { items: RoleOptions[]; nextCursor?: string | null };
 
 export type RollUpCheck = { factSeconds: number; matches: boolean; rollUpSeconds: number };
 
@@ -6104,6 +6398,15 @@ export type ScriptViewBlock = {
   url?: string | null;
 };
 
+export type SearchAuditEntry = { conversations: string[]; filters: string[]; id: number; time: string; user: string };
+
+export type SearchAuditEntryList = { items: SearchAuditEntry[]; nextCursor?: string | null };
+
+export type SearchSnippet = {
+  kind: "customer" | "agent" | "system" | "note" | "summary" | "subject" | "reference";
+  parts: SnippetPart[];
+};
+
 export type SecureFlowChoice = { id: string; inputs: string[]; name: string };
 
 export type SecureFlowChoiceList = { items: SecureFlowChoice[]; nextCursor?: string | null };
@@ -6386,6 +6689,10 @@ export type SkillRequest = {
   skill: string;
   supplementary?: boolean | null;
 };
+
+export type SnippetPart = { isMatch: boolean; text: string };
+
+export type SnoozeInput = { reason?: string | null; until: string };
 
 export type SocialAuthor = {
   author: string;
@@ -6719,7 +7026,7 @@ export type TabServerFrame = { type: "ping" } | { type: "ready" } | { type: "res
   conversation: string;
   from: "customer" | "agent";
   type: "typing";
-} | { conversation: string; from: "customer" | "agent"; marks?: unknown; type: "read" } | { conversation: string; type: "note" } | { conversation: string; type: "channel" } | { conversation: string; type: "spoken" } | { conversation: string; type: "recording" } | { conversation: string; type: "guidance" } | { conversation: string; type: "assist" } | { conversation: string; from: "customer" | "agent"; type: "cobrowse" } | { conversation: string; type: "cobrowseFrames" } | { conversation: string; type: "cobrowsePointer"; x: string; y: string };
+} | { conversation: string; from: "customer" | "agent"; marks?: unknown; type: "read" } | { conversation: string; type: "note" } | { conversation: string; type: "channel" } | { conversation: string; type: "spoken" } | { conversation: string; type: "recording" } | { conversation: string; type: "guidance" } | { conversation: string; type: "assist" } | { conversation: string; from: "customer" | "agent"; type: "cobrowse" } | { conversation: string; type: "cobrowseFrames" } | { conversation: string; type: "cobrowsePointer"; x: string; y: string } | { conversation: string; type: "labels" } | { conversation: string; presence?: "present" | "away" | null; type: "visitor" };
 
 export type TableCheck = {
   complete: boolean;
@@ -7434,6 +7741,7 @@ export type VisitScore = { outcome: VisitLabel; peak: number; reasons: ScoreReas
 export type VisitorDetails = {
   attributes?: Record<string, string> | null;
   email?: string | null;
+  identity?: string | null;
   name?: string | null;
   page?: string | null;
   timeZone?: string | null;
@@ -7556,7 +7864,7 @@ export type WaitExplanation = {
   skills?: unknown[] | null;
   stage?: "lastAgent" | "direct" | "preferred" | "queue" | "leaving" | null;
   stageSince?: string | null;
-  state: "new" | "scheduled" | "waiting" | "alerting" | "dialing" | "connected" | "held" | "parked" | "ended" | "selfService";
+  state: "new" | "scheduled" | "waiting" | "alerting" | "dialing" | "connected" | "held" | "parked" | "ended" | "selfService" | "snoozed";
   waiting?: number | null;
   waitingSince?: string | null;
 };
@@ -7587,19 +7895,24 @@ export type WebDeployment = {
   allowedOrigins: string[];
   askEmail?: boolean | null;
   askName?: boolean | null;
+  askRating?: boolean | null;
   closedMessage?: string | null;
   coBrowse?: CoBrowseSettings | null;
   color?: string | null;
+  cookieDomain?: string | null;
   disconnectSeconds?: number | null;
   division?: string | null;
+  fileTypes?: ("images" | "documents" | "video" | "audio")[] | null;
   flow?: string | null;
   hoursServiceLine?: string | null;
   id: string;
   idleMessage?: string | null;
   idleSeconds?: number | null;
+  mailbox?: string | null;
   mode?: "chat" | "messaging" | null;
   name: string;
   position?: "right" | "left" | null;
+  signedIdentity?: boolean | null;
   title?: string | null;
   topics: WebTopic[];
   welcomeMessage?: string | null;
@@ -7610,19 +7923,26 @@ export type WebDeploymentInput = {
   allowedOrigins: string[];
   askEmail?: boolean | null;
   askName?: boolean | null;
+  askRating?: boolean | null;
   closedMessage?: string | null;
   coBrowse?: CoBrowseSettings | null;
   color?: string | null;
+  cookieDomain?: string | null;
   disconnectSeconds?: number | null;
   division?: string | null;
+  fileTypes?: ("images" | "documents" | "video" | "audio")[] | null;
   flow?: string | null;
   hoursServiceLine?: string | null;
   id?: string | null;
+  identitySecret?: string | null;
   idleMessage?: string | null;
   idleSeconds?: number | null;
+  mailbox?: string | null;
   mode?: "chat" | "messaging" | null;
   name: string;
   position?: "right" | "left" | null;
+  secondIdentitySecret?: string | null;
+  signedIdentity?: boolean | null;
   title?: string | null;
   topics: WebTopic[];
   welcomeMessage?: string | null;
@@ -7641,6 +7961,8 @@ export type WebTopic = {
 };
 
 export type WebTopicSkill = { maximumProficiency?: number | null; minimumProficiency?: number | null; skill: string };
+
+export type WebVisitor = { mail: "none" | "unconfirmed" | "confirmed"; present: boolean; ratings: ChatRating[] };
 
 export type Webhook = {
   backlogLimit?: number | null;
@@ -7797,7 +8119,13 @@ export type WidgetChoice = { message: string; payload: string };
 
 export type WidgetClientFrame = { type: "pong" } | { push?: boolean | null; token: string; type: "hello" } | { type: "typing" } | { number: number; subjects: string[]; type: "refresh" } | { message: string; type: "read" };
 
+export type WidgetCustomer = { email?: string | null; name?: string | null; session?: WidgetSession | null };
+
 export type WidgetDeliveryMark = { message: string };
+
+export type WidgetIdentity = { guest?: string | null; identity: string };
+
+export type WidgetMailAddress = { email: string };
 
 export type WidgetMessage = {
   agentName?: string | null;
@@ -7822,11 +8150,13 @@ export type WidgetMessage = {
 
 export type WidgetMessageList = { items: WidgetMessage[]; nextCursor?: string | null };
 
+export type WidgetRating = { comment?: string | null; score: number };
+
 export type WidgetReadMark = { message: string };
 
-export type WidgetServerFrame = { type: "ping" } | { type: "ready" } | { items?: WidgetMessage[] | null; type: "messages" } | { type: "status" } | { type: "typing" } | { type: "pushing" } | { type: "markFailed" } | { number: number; subject: string; type: "state"; value?: unknown } | { message: string; type: "read" };
+export type WidgetServerFrame = { type: "ping" } | { type: "ready" } | { items?: WidgetMessage[] | null; type: "messages" } | { type: "status" } | { type: "typing" } | { type: "pushing" } | { type: "markFailed" } | { type: "redacted" } | { number: number; subject: string; type: "state"; value?: unknown } | { message: string; type: "read" };
 
-export type WidgetSession = { token: string };
+export type WidgetSession = { id?: string | null; token: string };
 
 export type WidgetSettings = {
   allowFiles: boolean;
@@ -7835,8 +8165,10 @@ export type WidgetSettings = {
   closedMessage: string;
   coBrowse: boolean;
   color: string;
+  cookieDomain?: string | null;
   degraded?: boolean | null;
   fileExtensions: string[];
+  mailsReplies?: boolean | null;
   maxFileBytes: number;
   maxMessageLength: number;
   mode: "chat" | "messaging";
@@ -7853,7 +8185,9 @@ export type WidgetStatus = {
   conversation?: string | null;
   customerRead: number;
   degraded?: boolean | null;
+  mailsReplies?: boolean | null;
   position?: number | null;
+  rating?: "wanted" | "given" | null;
   state: "new" | "selfService" | "waiting" | "connected" | "held" | "ended";
   token: string;
   waitSeconds?: number | null;
@@ -7868,6 +8202,7 @@ export type WorkItem = {
   breachedAt?: string | null;
   businessValue?: number | null;
   category?: string | null;
+  conversation?: string | null;
   createdAt: string;
   customer?: Contact | null;
   customerId?: string | null;
@@ -7985,12 +8320,18 @@ export type WorkItemHistoryEntry = {
   workbinName?: string | null;
 };
 
-export type WorkItemHistoryEntryPage = { asOf: string; items: WorkItemHistoryEntry[]; nextCursor?: string | null };
+export type WorkItemHistoryEntryPage = {
+  asOf: string;
+  items: WorkItemHistoryEntry[];
+  nextCursor?: string | null;
+  unreadable?: string[] | null;
+};
 
 export type WorkItemInput = {
   attributes?: Record<string, unknown> | null;
   businessValue?: number | null;
   category?: string | null;
+  conversation?: string | null;
   customer?: Contact | null;
   description?: string | null;
   dueDate?: string | null;
@@ -8346,6 +8687,10 @@ export type Routes = {
     "/agents/{id}": { request: { path: { id: string } }; response: Agent };
     "/agents/{id}/offers": { request: { path: { id: string } }; response: OfferList };
     "/agents/{id}/queues": { request: { path: { id: string } }; response: AgentQueueList };
+    "/agents/{id}/snoozed": {
+      request: { path: { id: string }; query?: { cursor?: string; limit?: number; sort?: "id" } };
+      response: ConversationPage;
+    };
     "/alert-destinations": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: AlertDestinationList;
@@ -8384,7 +8729,7 @@ export type Routes = {
           division?: string;
           from?: string;
           id?: string;
-          kind?: "agent" | "decisionTable" | "eventType" | "group" | "members" | "organization" | "queue" | "rulesSchema" | "schedule" | "serviceLine" | "skill" | "treatment" | "utilization" | "workbin" | "worktype" | "wrapUpCode" | "backup" | "cluster" | "erasureParticipant" | "joinToken" | "node" | "operation" | "shard";
+          kind?: "agent" | "decisionTable" | "eventType" | "group" | "members" | "organization" | "queue" | "rulesSchema" | "schedule" | "serviceLine" | "skill" | "treatment" | "utilization" | "workbin" | "worktype" | "wrapUpCode" | "backup" | "cluster" | "erasureParticipant" | "joinToken" | "node" | "operation" | "redaction" | "shard";
           limit?: number;
           q?: string;
           sort?: "id";
@@ -8398,6 +8743,11 @@ export type Routes = {
       request: { query?: { from?: string; to?: string } };
       response: AuthenticationStatisticsList;
     };
+    "/away-reasons": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: AwayReasonList;
+    };
+    "/away-reasons/{id}": { request: { path: { id: string } }; response: AwayReason };
     "/backup-runs": { request: unknown; response: BackupRunList };
     "/bluesky-accounts": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
@@ -8542,6 +8892,7 @@ export type Routes = {
       response: CapturedTaskList;
     };
     "/captured-tasks/{id}": { request: { path: { id: string } }; response: CapturedTask };
+    "/card-masking": { request: unknown; response: CardMasking };
     "/case-systems": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: CaseSystemList;
@@ -8576,6 +8927,7 @@ export type Routes = {
       response: BackupRecordPage;
     };
     "/cluster/backups/keys": { request: { query?: { cursor?: string } }; response: BackupKeysPage };
+    "/cluster/backups/redactions": { request: { query?: { cursor?: string } }; response: BackupRedactionPage };
     "/cluster/health": { request: unknown; response: ClusterHealth };
     "/cluster/join-tokens": { request: unknown; response: JoinTokenList };
     "/cluster/operations": { request: unknown; response: OperationList };
@@ -8674,6 +9026,26 @@ export type Routes = {
     };
     "/contact-lists/{id}/export": { request: { path: { id: string } }; response: Blob };
     "/contact-lists/{id}/size": { request: { path: { id: string } }; response: ContactCount };
+    "/conversation-overviews": { request: { query?: { ids?: string } }; response: ConversationOverviewList };
+    "/conversation-search": {
+      request: {
+        query?: {
+          agent?: string;
+          channel?: string;
+          cursor?: string;
+          customer?: string;
+          from?: string;
+          label?: string;
+          limit?: number;
+          mediaType?: string;
+          q?: string;
+          queue?: string;
+          state?: string;
+          to?: string;
+        };
+      };
+      response: ConversationSearchResults;
+    };
     "/conversations": {
       request: {
         query?: {
@@ -8685,7 +9057,7 @@ export type Routes = {
           limit?: number;
           queue?: string;
           sort?: "id";
-          state?: "new" | "scheduled" | "waiting" | "alerting" | "dialing" | "connected" | "held" | "parked" | "ended" | "selfService";
+          state?: "new" | "scheduled" | "waiting" | "alerting" | "dialing" | "connected" | "held" | "parked" | "ended" | "selfService" | "snoozed";
           threadKey?: string;
         };
       };
@@ -8696,7 +9068,10 @@ export type Routes = {
     "/conversations/{id}/campaign": { request: { path: { id: string } }; response: ConversationCampaign };
     "/conversations/{id}/channel": { request: { path: { id: string } }; response: ConversationChannel };
     "/conversations/{id}/cobrowse": { request: { path: { id: string } }; response: CoBrowseOverview };
-    "/conversations/{id}/customer": { request: { path: { id: string } }; response: Customer };
+    "/conversations/{id}/customer": {
+      request: { path: { id: string }; query?: { merged?: "true" | "false" } };
+      response: Customer;
+    };
     "/conversations/{id}/customer-matches": {
       request: {
         path: { id: string };
@@ -8704,6 +9079,7 @@ export type Routes = {
       };
       response: CustomerMatchList;
     };
+    "/conversations/{id}/customer-notes": { request: { path: { id: string } }; response: CustomerNoteList };
     "/conversations/{id}/customer-search": {
       request: { path: { id: string }; query?: { limit?: number; q?: string } };
       response: CustomerSearchResult;
@@ -8713,6 +9089,10 @@ export type Routes = {
     "/conversations/{id}/files/{fileId}": { request: { path: { fileId: string; id: string } }; response: Blob };
     "/conversations/{id}/files/{fileId}/mail": { request: { path: { fileId: string; id: string } }; response: MailBody };
     "/conversations/{id}/guidance": { request: { path: { id: string } }; response: Guidance };
+    "/conversations/{id}/history": {
+      request: { path: { id: string }; query?: { cursor?: number; limit?: number } };
+      response: CustomerHistory;
+    };
     "/conversations/{id}/journey": {
       request: {
         path: { id: string };
@@ -8728,12 +9108,15 @@ export type Routes = {
       };
       response: ConversationJourney;
     };
+    "/conversations/{id}/labels": { request: { path: { id: string } }; response: ConversationLabelList };
     "/conversations/{id}/mail": { request: { path: { id: string } }; response: ConversationMail };
     "/conversations/{id}/mail-defaults": {
       request: { path: { id: string }; query?: { inReplyTo?: number } };
       response: MailDefaults;
     };
     "/conversations/{id}/mail-draft": { request: { path: { id: string } }; response: MailDraft };
+    "/conversations/{id}/mail-recipients": { request: { path: { id: string }; query: { q: string } }; response: MailRecipientList };
+    "/conversations/{id}/mention-choices": { request: { path: { id: string }; query?: { q?: string } }; response: MentionChoiceList };
     "/conversations/{id}/messages": {
       request: {
         path: { id: string };
@@ -8751,10 +9134,15 @@ export type Routes = {
       request: { path: { id: string; recording: string }; query?: { purpose?: "play" | "download" } };
       response: Blob;
     };
+    "/conversations/{id}/redactions": { request: { path: { id: string } }; response: RedactionPage };
     "/conversations/{id}/screen-plan": { request: { path: { id: string } }; response: ScreenRecordingPlan };
     "/conversations/{id}/screens/{part}/video": {
       request: { path: { id: string; part: string }; query?: { purpose?: "play" | "download" } };
       response: Blob;
+    };
+    "/conversations/{id}/sent-mail": {
+      request: { path: { id: string }; query: { number: number; returnedFrom?: string } };
+      response: MailBody;
     };
     "/conversations/{id}/spoken-messages": {
       request: { path: { id: string }; query?: { after?: number } };
@@ -8766,6 +9154,8 @@ export type Routes = {
       response: TransferTargets;
     };
     "/conversations/{id}/visit": { request: { path: { id: string } }; response: ConversationVisit };
+    "/conversations/{id}/visitor": { request: { path: { id: string } }; response: WebVisitor };
+    "/conversations/{id}/workitems": { request: { path: { id: string } }; response: ConversationTaskList };
     "/conversations/{id}/wrap-up-codes": { request: { path: { id: string } }; response: WrapUpChoices };
     "/copilots": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
@@ -8811,6 +9201,7 @@ export type Routes = {
       response: JourneyEventPage;
     };
     "/customers/{id}/legal-hold": { request: { path: { id: string } }; response: LegalHold };
+    "/customers/{id}/notes": { request: { path: { id: string } }; response: CustomerNoteList };
     "/customers/{id}/report": {
       request: { path: { id: string }; query?: { unverified?: "true" | "false" } };
       response: CustomerReport;
@@ -9077,6 +9468,11 @@ export type Routes = {
       request: { path: { id: string }; query?: { from?: string; to?: string } };
       response: KnowledgeReport;
     };
+    "/labels": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: LabelList;
+    };
+    "/labels/{id}": { request: { path: { id: string } }; response: Label };
     "/learning-assignments": {
       request: {
         query?: {
@@ -9104,6 +9500,11 @@ export type Routes = {
       response: ListeningViewEntryList;
     };
     "/listening-views/{id}": { request: { path: { id: string } }; response: ListeningViewEntry };
+    "/macros": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: MacroList;
+    };
+    "/macros/{id}": { request: { path: { id: string } }; response: Macro };
     "/mail-frame": { request: unknown; response: Blob };
     "/mail-reviews": {
       request: {
@@ -9258,6 +9659,10 @@ export type Routes = {
       response: ContinuitySessionPage;
     };
     "/queues/{id}/waiting": { request: { path: { id: string }; query?: { limit?: number } }; response: WaitingList };
+    "/recent-conversations": {
+      request: { query?: { cursor?: string; limit?: number } };
+      response: ConversationSearchResults;
+    };
     "/recording-audit": {
       request: {
         query?: {
@@ -9273,6 +9678,7 @@ export type Routes = {
       };
       response: RecordingAccessList;
     };
+    "/redactions": { request: { query?: { cursor?: string } }; response: RedactionPage };
     "/relay-servers": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: RelayServerList;
@@ -9297,6 +9703,11 @@ export type Routes = {
       response: RingGroupList;
     };
     "/ring-groups/{id}": { request: { path: { id: string } }; response: RingGroup };
+    "/role-options": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: RoleOptionsList;
+    };
+    "/role-options/{id}": { request: { path: { id: string } }; response: RoleOptions };
     "/roles": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: RoleList;
@@ -9327,6 +9738,19 @@ export type Routes = {
       response: ScreenPopList;
     };
     "/screen-pops/{id}": { request: { path: { id: string } }; response: ScreenPop };
+    "/search-audit": {
+      request: {
+        query?: {
+          conversation?: string;
+          cursor?: string;
+          from?: string;
+          limit?: number;
+          to?: string;
+          user?: string;
+        };
+      };
+      response: SearchAuditEntryList;
+    };
     "/sending-domains": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: SendingDomainList;
@@ -10088,6 +10512,7 @@ export type Routes = {
       response: ListImportWithReport | ImportResult;
     };
     "/conversations": { request: { body: ConversationInput }; response: Conversation };
+    "/conversations/bulk": { request: { body: BulkRequest }; response: BulkResultList };
     "/conversations/{id}/abandon": {
       request: { path: { id: string }; query?: { interaction?: string }; body?: InterventionInput };
       response: Conversation;
@@ -10108,6 +10533,8 @@ export type Routes = {
     "/conversations/{id}/consult/cancel": { request: { path: { id: string }; body?: EmptyInput }; response: Conversation };
     "/conversations/{id}/consult/complete": { request: { path: { id: string }; body?: InterventionInput }; response: Conversation };
     "/conversations/{id}/consult/swap": { request: { path: { id: string }; body?: EmptyInput }; response: Conversation };
+    "/conversations/{id}/customer": { request: { path: { id: string }; body: NewCardCustomer }; response: Customer };
+    "/conversations/{id}/customer-notes": { request: { path: { id: string }; body: NewCustomerNote }; response: CustomerNote };
     "/conversations/{id}/end": {
       request: { path: { id: string }; query?: { interaction?: string }; body?: InterventionInput };
       response: Conversation;
@@ -10116,12 +10543,14 @@ export type Routes = {
       request: { path: { id: string }; query: { name: string }; body: Blob };
       response: StoredFile;
     };
+    "/conversations/{id}/files/{fileId}/mail/remote-pictures": { request: { path: { fileId: string; id: string } }; response: RemotePictures };
     "/conversations/{id}/follow-up": { request: { path: { id: string }; body: FollowUpInput }; response: Conversation };
     "/conversations/{id}/hold": {
       request: { path: { id: string }; query?: { interaction?: string }; body?: EmptyInput };
       response: Conversation;
     };
     "/conversations/{id}/interactions": { request: { path: { id: string }; body: InteractionInput }; response: Conversation };
+    "/conversations/{id}/labels": { request: { path: { id: string }; body: LabelChange }; response: ConversationLabelList };
     "/conversations/{id}/lease/end": { request: { path: { id: string }; body: LeaseEndInput }; response: Conversation };
     "/conversations/{id}/lease/renew": { request: { path: { id: string }; body: LeaseRenewalInput }; response: Conversation };
     "/conversations/{id}/lease/transfer": { request: { path: { id: string }; body: LeaseTransferInput }; response: Conversation };
@@ -10130,12 +10559,18 @@ export type Routes = {
       request: { path: { id: string; number: string }; body: DeliveryReport };
       response: DeliveryResult;
     };
+    "/conversations/{id}/messages/{number}/return": {
+      request: { path: { id: string; number: string }; body?: FailedReplyInput };
+      response: Conversation;
+    };
     "/conversations/{id}/notes": { request: { path: { id: string }; body: NewNote }; response: Note };
     "/conversations/{id}/park": {
       request: { path: { id: string }; query?: { interaction?: string }; body?: EmptyInput };
       response: Conversation;
     };
     "/conversations/{id}/participants": { request: { path: { id: string }; body: ParticipantInput }; response: Conversation };
+    "/conversations/{id}/redactions": { request: { path: { id: string }; body: RedactionInput }; response: Redaction };
+    "/conversations/{id}/reopen": { request: { path: { id: string }; body?: ReopenInput }; response: Conversation };
     "/conversations/{id}/replies": { request: { path: { id: string }; body: NewReply }; response: PostedReply };
     "/conversations/{id}/resume": {
       request: { path: { id: string }; query?: { interaction?: string }; body?: EmptyInput };
@@ -10143,12 +10578,14 @@ export type Routes = {
     };
     "/conversations/{id}/screens": { request: { path: { id: string }; body: NewScreenPart }; response: ScreenPart };
     "/conversations/{id}/script": { request: { path: { id: string }; body: ScriptStep }; response: ScriptView };
+    "/conversations/{id}/snooze": { request: { path: { id: string }; body: SnoozeInput }; response: Conversation };
     "/conversations/{id}/suggestions": { request: { path: { id: string }; body: SuggestionRequest }; response: Suggestions };
     "/conversations/{id}/transfer": { request: { path: { id: string }; body: TransferInput }; response: Conversation };
     "/conversations/{id}/unpark": {
       request: { path: { id: string }; query?: { interaction?: string }; body?: EmptyInput };
       response: Conversation;
     };
+    "/conversations/{id}/wake": { request: { path: { id: string }; body?: InterventionInput }; response: Conversation };
     "/conversations/{id}/wrap-up-proposal": {
       request: { path: { id: string }; query?: { segment?: string } };
       response: WrapUpProposal;
@@ -10181,6 +10618,7 @@ export type Routes = {
     "/customers/resolve": { request: { body: Contact }; response: ResolvedCustomer };
     "/customers/{id}/journey": { request: { path: { id: string }; body: JourneyEventInput }; response: JourneyEvent };
     "/customers/{id}/merge": { request: { path: { id: string }; body: MergeInput }; response: Customer };
+    "/customers/{id}/notes": { request: { path: { id: string }; body: NewCustomerNote }; response: CustomerNote };
     "/customers/{id}/unmerge": { request: { path: { id: string }; body: UnmergeInput }; response: Customer };
     "/data-actions/{id}/test": { request: { path: { id: string }; body: DataActionTestInput }; response: DataActionTest };
     "/database-rollbacks": { request: { body: NewRollback }; response: RollbackReport };
@@ -10406,9 +10844,11 @@ export type Routes = {
     "/widget/cobrowse/end": { request: unknown; response: undefined };
     "/widget/cobrowse/frames": { request: { body: CoBrowseFrame }; response: undefined };
     "/widget/deployments/{id}/cobrowse-keys": { request: { path: { id: string }; body: CoBrowseKey }; response: CoBrowseTicket };
+    "/widget/deployments/{id}/identity": { request: { path: { id: string }; body: WidgetIdentity }; response: WidgetCustomer };
     "/widget/deployments/{id}/sessions": { request: { path: { id: string }; body: VisitorDetails }; response: WidgetSession };
     "/widget/end": { request: unknown; response: undefined };
     "/widget/files": { request: { query: { name: string }; body: Blob }; response: StoredFile };
+    "/widget/mail-address": { request: { body: WidgetMailAddress }; response: undefined };
     "/widget/messages": { request: { body: NewWidgetMessage }; response: SentWidgetMessage };
     "/widget/sites/{id}/erasures": { request: { path: { id: string }; body: ForgottenVisitor }; response: undefined };
     "/widget/sites/{id}/events": { request: { path: { id: string }; body: TrackedEvents }; response: TrackingReceipt };
@@ -10442,6 +10882,7 @@ export type Routes = {
     "/activity-codes/{id}": { request: { path: { id: string }; body: ActivityCodeInput }; response: ActivityCode };
     "/agent-scripts/{id}": { request: { path: { id: string }; body: AgentScriptInput }; response: AgentScript };
     "/agents/{id}": { request: { path: { id: string }; body: AgentInput }; response: AgentSummary };
+    "/agents/{id}/away-reason": { request: { path: { id: string }; body: AwayReasonChoice }; response: undefined };
     "/agents/{id}/direct-call": { request: { path: { id: string }; body: DirectCallInput }; response: Agent };
     "/agents/{id}/heartbeat": { request: { path: { id: string }; body?: EmptyInput }; response: undefined };
     "/agents/{id}/presence": { request: { path: { id: string }; body: PresenceInput }; response: Agent };
@@ -10452,6 +10893,7 @@ export type Routes = {
     "/application-restores/{id}": { request: { path: { id: string }; body: RestoreInput }; response: ApplicationRestore };
     "/application-restores/{id}/files/{fileId}": { request: { path: { fileId: string; id: string }; body: Blob }; response: undefined };
     "/attendants/{id}": { request: { path: { id: string }; body: AttendantInput }; response: Attendant };
+    "/away-reasons/{id}": { request: { path: { id: string }; body: AwayReasonInput }; response: AwayReason };
     "/backup-runs/{id}": { request: { path: { id: string }; body: BackupRunInput }; response: BackupRun };
     "/bluesky-accounts/{id}": { request: { path: { id: string }; body: BlueskyAccountInput }; response: BlueskyAccount };
     "/bots/{id}": { request: { path: { id: string }; body: BotInput }; response: Bot };
@@ -10554,8 +10996,10 @@ export type Routes = {
       request: { path: { article: string; id: string }; body: ArticleInput };
       response: Article;
     };
+    "/labels/{id}": { request: { path: { id: string }; body: LabelInput }; response: Label };
     "/learning-modules/{id}": { request: { path: { id: string }; body: LearningModuleInput }; response: LearningModule };
     "/listening-views/{id}": { request: { path: { id: string }; body: ListeningView }; response: ListeningViewEntry };
+    "/macros/{id}": { request: { path: { id: string }; body: MacroInput }; response: Macro };
     "/mail-signature": { request: { body: MailSignature }; response: MailSignature };
     "/mailboxes/{id}": { request: { path: { id: string }; body: MailboxInput }; response: Mailbox };
     "/management-units/{id}": { request: { path: { id: string }; body: ManagementUnitInput }; response: ManagementUnit };
@@ -10614,6 +11058,7 @@ export type Routes = {
     };
     "/retention/{id}": { request: { path: { id: string }; body: RetentionChange }; response: undefined };
     "/ring-groups/{id}": { request: { path: { id: string }; body: RingGroupInput }; response: RingGroup };
+    "/role-options/{id}": { request: { path: { id: string }; body: RoleOptionsInput }; response: RoleOptions };
     "/roles/{id}": { request: { path: { id: string }; body: RoleInput }; response: Role };
     "/rules-schemas/{id}": { request: { path: { id: string }; body: RulesSchemaDocument }; response: RulesSchema };
     "/rules-schemas/{id}/draft": { request: { path: { id: string }; body: RulesSchemaDocument }; response: RulesSchema };
@@ -10683,6 +11128,7 @@ export type Routes = {
     "/widget/cobrowse-request": { request: { body: CoBrowseAnswer }; response: CoBrowseTicket };
     "/widget/cobrowse/control": { request: { body: CoBrowseControlAnswer }; response: CoBrowseSharing };
     "/widget/delivery-mark": { request: { body: WidgetDeliveryMark }; response: undefined };
+    "/widget/rating": { request: { body: WidgetRating }; response: undefined };
     "/widget/read-mark": { request: { body: WidgetReadMark }; response: undefined };
     "/work-plans/{id}": { request: { path: { id: string }; body: WorkPlanInput }; response: WorkPlan };
     "/work-schedules/{id}": { request: { path: { id: string }; body: ScheduleSettings }; response: WorkSchedule };
@@ -10702,6 +11148,7 @@ export type Routes = {
       response: ListContact;
     };
     "/conversations/{id}": { request: { path: { id: string }; body: ConversationChange }; response: Conversation };
+    "/conversations/{id}/customer": { request: { path: { id: string }; body: CardCustomerChange }; response: Customer };
     "/conversations/{id}/suggestions/{suggestion}": {
       request: { path: { id: string; suggestion: string }; body: SuggestionFeedback };
       response: Suggestion;
@@ -10717,6 +11164,7 @@ export type Routes = {
     "/alert-destinations/{id}": { request: { path: { id: string } }; response: undefined };
     "/application-backups/{id}": { request: { path: { id: string } }; response: undefined };
     "/attendants/{id}": { request: { path: { id: string } }; response: undefined };
+    "/away-reasons/{id}": { request: { path: { id: string } }; response: undefined };
     "/backup-runs/{id}": { request: { path: { id: string } }; response: undefined };
     "/bluesky-accounts/{id}": { request: { path: { id: string } }; response: undefined };
     "/bots/{id}": { request: { path: { id: string } }; response: undefined };
@@ -10735,6 +11183,7 @@ export type Routes = {
     "/contact-lists/{id}/contacts": { request: { path: { id: string } }; response: ContactCount };
     "/contact-lists/{id}/contacts/{contact}": { request: { path: { contact: string; id: string } }; response: undefined };
     "/conversations/{id}/customer": { request: { path: { id: string } }; response: Conversation };
+    "/conversations/{id}/customer-notes/{noteId}": { request: { path: { id: string; noteId: string } }; response: undefined };
     "/conversations/{id}/participants/{segment}": { request: { path: { id: string; segment: string } }; response: Conversation };
     "/conversations/{id}/protection": { request: { path: { id: string } }; response: undefined };
     "/copilots/{id}": { request: { path: { id: string } }; response: undefined };
@@ -10746,6 +11195,7 @@ export type Routes = {
       response: Erasure;
     };
     "/customers/{id}/legal-hold": { request: { path: { id: string } }; response: undefined };
+    "/customers/{id}/notes/{noteId}": { request: { path: { id: string; noteId: string } }; response: undefined };
     "/dashboards/{id}": { request: { path: { id: string } }; response: undefined };
     "/data-actions/{id}": { request: { path: { id: string } }; response: undefined };
     "/decision-tables/{id}": { request: { path: { id: string } }; response: undefined };
@@ -10773,9 +11223,11 @@ export type Routes = {
     "/journeys/{id}": { request: { path: { id: string } }; response: undefined };
     "/knowledge-bases/{id}": { request: { path: { id: string } }; response: undefined };
     "/knowledge-bases/{id}/articles/{article}": { request: { path: { article: string; id: string } }; response: undefined };
+    "/labels/{id}": { request: { path: { id: string } }; response: undefined };
     "/learning-assignments/{id}": { request: { path: { id: string } }; response: undefined };
     "/learning-modules/{id}": { request: { path: { id: string } }; response: undefined };
     "/listening-views/{id}": { request: { path: { id: string } }; response: undefined };
+    "/macros/{id}": { request: { path: { id: string } }; response: undefined };
     "/mailboxes/{id}": { request: { path: { id: string } }; response: undefined };
     "/management-units/{id}": { request: { path: { id: string } }; response: undefined };
     "/mastodon-accounts/{id}": { request: { path: { id: string } }; response: undefined };
@@ -10807,6 +11259,7 @@ export type Routes = {
     "/report-schedules/{id}": { request: { path: { id: string } }; response: undefined };
     "/retention-periods/{id}": { request: { path: { id: string } }; response: undefined };
     "/ring-groups/{id}": { request: { path: { id: string } }; response: undefined };
+    "/role-options/{id}": { request: { path: { id: string } }; response: undefined };
     "/roles/{id}": { request: { path: { id: string } }; response: undefined };
     "/rules-schemas/{id}": { request: { path: { id: string } }; response: undefined };
     "/rules-schemas/{id}/draft": { request: { path: { id: string } }; response: RulesSchema };
