@@ -75,7 +75,8 @@ enum RedactionRoutes {
         switch (body["message"]?.integer, body["file"]?.integer, body["record"]?.text) {
         case (let number?, nil, nil): .message(UInt64(number))
         case (let number?, let index?, nil): .file(UInt64(number), index: UInt8(index))
-        case (nil, nil, let name?): .record(name)
+        case (nil, nil, let name?) where name.wholeMatch(of: /[a-z]+\/[A-Za-z0-9_-]+/) != nil: .record(name)
+        case (nil, nil, _?): throw .invalid("/record", "must be a kind and an id, such as note/7")
         case (nil, _, nil): throw .invalid("/message", "is required without record")
         default: throw .invalid("/record", "is not allowed with message or file")
         }

@@ -8,7 +8,7 @@ import Routing
 
 /// Masks card numbers and security codes in requests, before anything of them is logged.
 enum CardMasking {
-    private static let resources: Set = ["conversations", "workitems", "callbacks", "customers"]
+    private static let resources: Set = ["conversations", "segments", "workitems", "callbacks", "customers"]
     private static let messages = "\(Route.base)/conversations/{id}/messages"
     /// How far back the sender's previous messages are searched.
     private static let searchBudget = TranscriptReader.Budget(messages: 12, bytes: 256 << 10)
