@@ -52,9 +52,9 @@ struct SearchRequest {
         guard let cursor = call.query["cursor"].map({ Int($0) }) ?? .max, cursor >= 0 else {
             throw Problem.malformed("The query parameter 'cursor' is not one that this search returned.")
         }
-        let from = try call.query["from"].map { SortKey.first(at: try TandemJSON.date(from: $0)) } ?? 0
+        // This also refuses malformed times, and an end before the start.
+        let from = SortKey.first(at: try QueryPeriod(call, defaultDays: 100_000).from)
         let to = try call.query["to"].map { SortKey.first(at: try TandemJSON.date(from: $0)) } ?? .max
-        guard from < to else { throw Problem.malformed("The query parameter 'from' must be before 'to'.") }
         keys = from..<max(from, min(to, cursor))
         limit = call.query["limit"].flatMap { Int($0) } ?? 25
         parameters = call.query.keys.filter { name in !Self.paging.contains { $0.name == name } }.sorted()
