@@ -137,3 +137,23 @@ def test_a_deployment_chooses_the_file_types(centre):
 
     assert accepted("Usual") == ["image/heic", "video/quicktime", None]
     assert accepted("Voice", fileTypes=["audio"]) == [None, None, "audio/ogg"]
+
+
+def test_a_redacted_message_or_file_vanishes_from_the_open_widget_also_after_the_end(start_chat, centre):
+    chat = start_chat()
+    widget, path = chat.widget, f"/conversations/{chat.id}"
+    widget.attach({"name": "passport.txt", "mimeType": "text/plain", "buffer": b"P123"})
+    widget.send("My password is hunter2")
+    chat.reply("Noted: hunter2")
+    widget.expect_messages(["Hello", "My password is hunter2", "Noted: hunter2"])
+
+    centre.admin.post(f"{path}/redactions", {"message": 2, "file": 0})
+    expect(widget.log).not_to_contain_text("passport.txt")
+    centre.admin.post(f"{path}/redactions", {"message": 2})
+    widget.expect_messages(["Hello", "[Redacted]", "Noted: hunter2"])
+    chat.agent.api.post(f"{path}/end")
+    expect(widget.new_chat_button).to_be_visible()
+    centre.admin.post(f"{path}/redactions", {"message": 3})
+
+    widget.expect_messages(["Hello", "[Redacted]", "[Redacted]"])
+    assert "hunter2" not in widget.transcript()

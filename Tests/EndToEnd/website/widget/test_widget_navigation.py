@@ -17,7 +17,7 @@ CHANGES = {
     "a snapshot of the body, as by Turbo": "old.replaceWith(old.cloneNode(true))",
     "the body's content, as by htmx": "old.innerHTML = '<main>Basket</main>'",
     "the body's own HTML": "old.innerHTML += '<p>Basket</p>'",
-    "a failed hydration of the root": "document.replaceChildren(document.createElement('html')); await 0;"
+    "a failed hydration of the root": "old.parentNode.replaceWith(document.createElement('html')); await 0;"
     "document.documentElement.append(document.createElement('head'), document.createElement('body'))",
     "the script a second time": RUN_SCRIPT_AGAIN,
 }
