@@ -29,6 +29,7 @@ from support.waiting import until
 # The places of a marker before its erasure.
 STORED = sorted(
     ["assist_examples", "assist_summaries", "bot_sessions", "bot_turns", "captured_tasks", "customer_index"]
+    + ["customer_notes"]
     + ["campaign_attempts", "campaign_contacts", "channel_threads", "contacts", "do_not_contact"]
     + ["evaluations", "quality_interactions", "quality_transcripts", "surveys"]
     + ["file content"] * 4
@@ -77,6 +78,7 @@ def marked_chat(centre: Centre, name: str) -> tuple[Chat, str, str]:
     visitor.store(f"unsent-{marker}.txt", marker.encode())
     assert agent.api.upload(f"{chat.path}/files", f"agent-{marker}.txt", marker.encode()).is_success
     chat.add_note(marker)
+    agent.api.post(f"{chat.path}/customer-notes", {"text": marker, "clientId": "marked"})
     change_labels(agent.api, chat.id, add=[label(centre, "Marked")])
     team = TeamChat(agent, *colleagues(centre, f"Expert of {name}"))
     team.send(agent, marker, conversation=chat.id, files=[team.upload(agent, f"{marker}.txt", marker.encode())])

@@ -9,6 +9,7 @@ from support.cobrowse import CoBrowseExamples
 from support.engagement_examples import EngagementExamples
 from support.exports import DAILY, ended, export_request
 from support.flow_runs import Caller, new_phone, publish_flow, step
+from support.history import HistoryExamples
 from support.knowledge import ARTICLES, Knowledge
 from support.outbound_examples import OutboundExamples
 from support.performance_examples import PerformanceExamples
@@ -91,6 +92,7 @@ class Examples:
         self.performance = PerformanceExamples(centre, self.chat.agent)
         self.engagement = EngagementExamples(centre)
         self.team = TeamExamples(centre)
+        self.history = HistoryExamples(centre, self.chat)
         self.documents = {
             account.kind: account.settings() | named | {"routing": {"queue": unstaffed}},
             "social-escalation-rules": named | {"keywords": ["refund"], "queue": unstaffed},
@@ -207,6 +209,8 @@ class Examples:
             return self.performance.request(operation.method, operation.path, types, owner)
         if self.engagement.covers(operation.path):
             return self.engagement.request(operation.method, operation.path)
+        if self.history.covers(operation.path):
+            return self.history.request(operation.method, operation.path)
         if kind == "team-chats":
             return self.team.request(operation.method, operation.path, owner)
         id = self.chat.id

@@ -8,6 +8,7 @@ import { adminArea } from "../features/core/admin";
 import { alertsArea } from "../features/core/alerts";
 import { customersArea } from "../features/desktop/customers";
 import { desktopArea } from "../features/desktop/desktop";
+import { recordsArea } from "../features/desktop/records";
 import { journeysArea } from "../features/insights/journeys";
 import { reportsArea } from "../features/insights/reports";
 import { liveArea } from "../features/insights/supervision";
@@ -42,4 +43,5 @@ export const areas: readonly Area[] = [
   colleaguesArea,
   teamArea,
   alertsArea,
+  recordsArea,
 ];

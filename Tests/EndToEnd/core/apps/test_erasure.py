@@ -69,6 +69,8 @@ def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, re
         "readMarks": 1,
         "labels": 1,
         "notes": 1,
+        "customerNotes": 1,
+        "conversationShares": 1,
         "scripts": 1,
         "webSessions": 1,
         "chatRatings": 1,

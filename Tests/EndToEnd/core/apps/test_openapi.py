@@ -9,6 +9,7 @@ import pytest
 
 from support.api import Api, refused
 from support.centre import Centre
+from support.history import OPTIONAL
 from support.providers.mail import Mail
 from support.providers.open_messaging import OpenMessaging
 from support.receiver import Receiver
@@ -46,6 +47,7 @@ ROLES_BY_PERMISSION = {
     "contacts.change": {"admin", "integration"},
     "contacts.read": {"admin", "supervisor", "integration", "compliance"},
     "conversations.bulk": {"admin", "supervisor"},
+    **{name: {"admin", "supervisor", "agent"} for name in OPTIONAL},
     "conversations.notes": {"admin", "supervisor", "agent"},
     "conversations.searchAudit": {"admin", "compliance"},
     "copilots.edit": {"admin", "rulesAuthor"},

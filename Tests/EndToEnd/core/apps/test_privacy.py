@@ -3,6 +3,7 @@
 import pytest
 
 from support.api import pointers, refused
+from support.history import basic_role
 from support.visitor import message
 from support.waiting import until
 
@@ -55,7 +56,7 @@ def test_an_agent_cannot_read_files_or_notes_of_a_colleagues_conversation(centre
     file = chat.send_file("passport.txt", b"secret")
     chat.add_note("Private")
     own = centre.chat(name="Bob Ray")
-    bob = own.agent.api
+    bob = centre.user("Bob Ray", [basic_role(centre)]).api
 
     for method, path, body in [
         ("GET", "messages", None),

@@ -7,7 +7,8 @@ import pytest
 
 from support.api import refused
 from support.assist import BAGGAGE, PASSWORD, RETURNS, Assisted
-from support.scripts import create_script, page, ready_agent, text
+from support.history import basic_agent, ready
+from support.scripts import create_script, page, text
 from support.waiting import until
 
 EDIT = {"text": "Edited", "reason": "", "resolution": ""}
@@ -29,7 +30,7 @@ def test_an_agent_who_is_only_offered_a_conversation_can_read_its_summaries_and_
     chat = assisted.chat(RETURNS)
     [suggestion] = chat.suggest()["items"]
     refused(chat.agent.api.request("POST", f"{chat.path}/wrap-up-proposal"), 409)
-    bob = ready_agent(centre, "Bob Stone", billing)
+    bob = ready(centre, basic_agent(centre, "Bob Stone", billing))
     refused(bob.api.request("GET", f"{chat.path}/summaries"), 404)
     chat.transfer(billing)
     summary = chat.propose()["summary"]

@@ -172,13 +172,13 @@ def test_linking_again_shows_each_event_once(zoe, centre):
     until_equal(lambda: zoe.journey(id), ["customerConfirmedEvent", "acdStartEvent", "customerStartEvent"])
 
 
-def test_only_a_supervisor_undoes_a_verified_link_and_not_under_a_legal_hold(zoe, centre):
+def test_a_verified_link_is_not_undone_under_a_legal_hold(zoe, centre):
     chat = centre.chat()
     path = f"{chat.path}/customer"
     chat.agent.api.put(path, {"customer": zoe.id})
     centre.admin.put(f"{zoe.path}/legal-hold", {"reason": "Case 17"})
 
-    refused(chat.agent.api.request("DELETE", path), 403)
+    refused(chat.agent.api.request("DELETE", path), 409)
     refused(chat.agent.api.request("PUT", path, {"customer": centre.customer("Other")}), 409)
     refused(staff(centre).request("DELETE", path), 409)
     centre.admin.delete(f"{zoe.path}/legal-hold")

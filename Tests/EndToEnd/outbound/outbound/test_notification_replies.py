@@ -2,6 +2,7 @@
 
 from support.api import refused
 from support.channels import ChannelAgent
+from support.history import basic_agent
 from support.notifications import Notification, mailbox_fixture, suppression_of
 from support.waiting import until, until_equal
 
@@ -78,7 +79,7 @@ def test_only_the_agent_of_a_reply_can_opt_its_contact_out(centre, other_centre,
     agent.accept()
     path, action = f"{agent.path}/campaign", {"action": "doNotContact"}
 
-    for stranger in (centre.agent("Ben"), other_centre.agent("Otto", roles=["agent", "supervisor"])):
+    for stranger in (basic_agent(centre, "Ben"), other_centre.agent("Otto", roles=["agent", "supervisor"])):
         assert stranger.api.request("GET", path).status_code in (403, 404)
         assert stranger.api.request("POST", f"{path}/actions", action).status_code in (403, 404)
     supervisor = centre.user("Sue", ["supervisor"]).api

@@ -35,7 +35,7 @@ export function Shell({ areas, allAreas }: ShellProps) {
       <button type="button" className="shell-skip" onClick={focusContent}>
         {t("skipToContent")}
       </button>
-      <Rail areas={areas} />
+      <Rail areas={listed(areas)} />
       <main className="shell-content" tabIndex={-1}>
         <ConnectionBanner />
         <UnreadableBanner />
@@ -57,6 +57,10 @@ export function Shell({ areas, allAreas }: ShellProps) {
   return <PhoneProvider>{withProviders}</PhoneProvider>;
 }
 
+function listed(areas: readonly Area[]): Area[] {
+  return areas.filter(({ isUnlisted }) => !isUnlisted);
+}
+
 function focusContent(): void {
   document.querySelector("main")?.focus();
 }
@@ -69,7 +73,7 @@ function CurrentPage({ areas, allAreas }: ShellProps) {
     if (path && document.activeElement === document.body) focusContent();
   }, [path]);
   useCommands(
-    areas.map(({ path, label, icon }) => ({
+    listed(areas).map(({ path, label, icon }) => ({
       id: `shell.go${path}`,
       label: t("goTo", { area: label }),
       group: t("navigationGroup"),
@@ -81,7 +85,7 @@ function CurrentPage({ areas, allAreas }: ShellProps) {
 
   const start =
     areas.find(({ startsFor }) => startsFor && [...clusterRoles, ...roles].includes(startsFor)) ??
-    areas.find(({ isAtFoot }) => !isAtFoot);
+    listed(areas).find(({ isAtFoot }) => !isAtFoot);
   if (path === "/") return start ? <Redirect to={start.path} /> : <NoAreasPage />;
   if (path === "/gallery") return <GalleryPage />;
   const area = allAreas.find((each) => owns(each, path));

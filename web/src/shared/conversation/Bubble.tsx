@@ -1,8 +1,8 @@
 import lockIcon from "icons/lock-fill.svg";
 import consultIcon from "icons/people-fill.svg";
 import type { ReactNode } from "react";
-import type { Attachment, MessageDelivery } from "../api/generated";
-import { formatDateTime, formatTime } from "../text";
+import type { Attachment, MessageDelivery, Note } from "../api/generated";
+import { formatDateTime, formatList, formatTime } from "../text";
 import { Icon } from "../ui";
 import { AttachmentContent } from "./content/AttachmentContent";
 import { TextContent } from "./content/TextContent";
@@ -22,6 +22,8 @@ export interface BubbleProps {
   text: string;
   /** Shows the text's chat markup as formatting. */
   isFormatted?: boolean;
+  /** The colleagues whom a note has notified. */
+  mentions?: Note["mentions"];
   /** A menu beside the message, shown on hover and focus. */
   actions?: ReactNode;
   /** Wraps or replaces the bubble that holds the text. */
@@ -43,6 +45,7 @@ export function Bubble({
   isGrouped,
   text,
   isFormatted,
+  mentions,
   actions,
   body = (bubble) => bubble,
   files,
@@ -65,7 +68,7 @@ export function Bubble({
       {body(
         text && (
           <div className="message-bubble" data-redacted={isRedactedText(text)} title={formatDateTime(time, timeZone)}>
-            <TextContent text={text} isFormatted={isFormatted} />
+            <TextContent text={text} isFormatted={isFormatted} mentions={mentions} />
           </div>
         ),
       )}
@@ -73,6 +76,9 @@ export function Bubble({
         <AttachmentContent key={fileKey(attachment, index)} conversation={files.conversation} attachment={attachment} />
       ))}
       {children}
+      {mentions && (
+        <div className="message-footer">{t("notified", { names: formatList(mentions.map(({ name }) => name)) })}</div>
+      )}
       {footer && <div className="message-footer">{footer}</div>}
       {actions && <div className="message-actions">{actions}</div>}
     </div>

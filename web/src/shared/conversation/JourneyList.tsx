@@ -15,10 +15,21 @@ interface JourneyListProps {
   nameOf: NameOf;
   /** Returns the page of a conversation. */
   link?: (conversation: string) => string;
+  /** Shows a conversation without leaving the page. */
+  onOpen?: (conversation: string) => void;
 }
 
-export function JourneyList({ steps, nameOf, link }: JourneyListProps) {
+export function JourneyList({ steps, nameOf, link, onOpen }: JourneyListProps) {
   const now = useServerNow(60_000);
+  const opening = (conversation: string, title: string) => {
+    if (link) return <Link to={link(conversation)}>{title}</Link>;
+    if (!onOpen) return title;
+    return (
+      <button type="button" className="journey-open" onClick={() => onOpen(conversation)}>
+        {title}
+      </button>
+    );
+  };
   return (
     <ol className="journey" aria-label={t("journey")}>
       {steps.map((step) => {
@@ -28,9 +39,7 @@ export function JourneyList({ steps, nameOf, link }: JourneyListProps) {
             <span className="journey-icon">
               <Icon icon={icon} size={11} />
             </span>
-            <strong>
-              {link && step.kind === "contact" ? <Link to={link(step.conversation)}>{title}</Link> : title}
-            </strong>
+            <strong>{step.kind === "contact" ? opening(step.conversation, title) : title}</strong>
             <time dateTime={step.time} title={formatDateTime(step.time)}>
               {formatRelative(step.time, now)}
             </time>

@@ -1,7 +1,8 @@
-import { type KeyboardEvent, useState } from "react";
+import { type KeyboardEvent, useRef, useState } from "react";
 import { api, randomId, useAction, useSession } from "../api";
 import { SavedValues } from "../state";
 import { Button, Field, Form, TextArea } from "../ui";
+import { MentionPicker } from "./MentionPicker";
 import { t } from "./texts";
 import "./NoteForm.css";
 
@@ -17,6 +18,8 @@ export function NoteForm({ id, placeholder, onSent }: { id: string; placeholder:
     if (next.text) saved.write(id, next);
     else saved.delete(id);
   };
+  const field = useRef<HTMLTextAreaElement>(null);
+  const setText = (text: string) => setDraft({ text, clientId: randomId() });
   const send = useAction(async () => {
     if (!draft.text.trim()) return;
     await api.post("/conversations/{id}/notes", { path: { id }, body: draft });
@@ -33,18 +36,20 @@ export function NoteForm({ id, placeholder, onSent }: { id: string; placeholder:
       <div className="note-form">
         <Field label={t("kind.note")} hideLabel error={send.fieldErrors["/text"]}>
           <TextArea
+            ref={field}
             rows={2}
             placeholder={placeholder}
             value={draft.text}
             readOnly={send.busy}
             onKeyDown={sendOnEnter}
-            onChange={(event) => setDraft({ text: event.target.value, clientId: randomId() })}
+            onChange={(event) => setText(event.target.value)}
           />
         </Field>
         <Button type="submit" busy={send.busy}>
           {t("sendNote")}
         </Button>
       </div>
+      <MentionPicker conversation={id} field={field} text={draft.text} onChange={setText} />
     </Form>
   );
 }

@@ -10,6 +10,7 @@ export { type Fact, Facts } from "./Facts";
 export { isImage, storedFileAddress, storedFileId, storedFileReference } from "./files";
 export { JourneyList } from "./JourneyList";
 export { summariseJourney } from "./journey";
+export { MentionPicker } from "./MentionPicker";
 export { NoteForm } from "./NoteForm";
 export { RedactButton, redactLabel } from "./redaction/RedactButton";
 export { RedactDialog } from "./redaction/RedactDialog";

@@ -5,6 +5,8 @@ export const t = defineTexts({
   "kind.consult": "Consult",
   formattedMail: "Formatted mail",
   sendNote: "Send note",
+  colleagues: "Colleagues to mention",
+  notified: "Notified {names}",
   download: "Download",
   preview: "Preview",
   previewOf: "Preview {name}",

@@ -18,6 +18,8 @@ export interface Area {
   startsFor?: Session["clusterRoles"][number] | "planner" | "businessUser";
   /** Puts the area at the foot of the rail. No user starts there. */
   isAtFoot?: boolean;
+  /** Keeps the area out of the rail and the palette: only links lead to it. */
+  isUnlisted?: boolean;
   /** Fills the content pane, a flex column of fixed height. It picks its view with `usePath` and `matchPath`. */
   Page: ComponentType;
   /** Wraps the whole shell and stays mounted on every page: for shared state, commands and overlays such as offers. */

@@ -3,7 +3,7 @@
 import { safeUrl, splitLinks } from "./links";
 
 export interface MarkupElement {
-  tag: "strong" | "em" | "del" | "code" | "a" | "ul" | "ol" | "li";
+  tag: "strong" | "em" | "del" | "code" | "a" | "ul" | "ol" | "li" | "mark";
   children: MarkupNode[];
   /** For `a`: an HTTP or HTTPS address. */
   href?: string;

@@ -47,6 +47,8 @@ worktypes:
     reprioritise: {rules: [{waitingSeconds: 60, addPriority: 5, when: [{attribute: urgent, values: [true]}]}]}
 roles:
   - {id: coach, name: Coach, clusterRoles: [supervisor]}
+roleOptions:
+  - {id: agent, permissions: [conversations.history]}
 users:
   - {id: cleo, username: cleo@example.com, name: Cleo, roles: [coach], divisions: ["*"]}
   - {id: quinn, username: quinn@example.com, name: Quinn, roles: [qualityEvaluator], divisions: ["*"]}

@@ -9,6 +9,7 @@ import startIcon from "icons/list-check.svg";
 import consentsIcon from "icons/person-check.svg";
 import reviewsIcon from "icons/question-circle.svg";
 import telephonyIcon from "icons/telephone.svg";
+import permissionsIcon from "icons/toggles.svg";
 import type { ComponentType } from "react";
 import type { Session } from "../../../shared/api/generated";
 import { AuditPage } from "./audit/AuditPage";
@@ -23,6 +24,8 @@ import { ClusterPage } from "./cluster/ClusterPage";
 import { t as clusterText } from "./cluster/texts";
 import type { Group } from "./groups";
 import type { Kind } from "./kinds/kind";
+import { AgentPermissionsPage } from "./permissions/AgentPermissionsPage";
+import { t as permissionsText } from "./permissions/texts";
 import { RecoveryPage } from "./recovery/RecoveryPage";
 import { t as recoveryText } from "./recovery/texts";
 import { RetentionPage } from "./retention/RetentionPage";
@@ -80,6 +83,14 @@ export const otherPages: OtherPage[] = [
     allows: ({ permissions }) => permissions.includes("telephony.read"),
     isOverview: true,
     Page: TelephonyPage,
+  },
+  {
+    id: "agent-permissions",
+    group: "access",
+    title: permissionsText("title"),
+    icon: permissionsIcon,
+    allows: ({ permissions }) => permissions.includes("users.manage"),
+    Page: AgentPermissionsPage,
   },
   {
     id: "retention",

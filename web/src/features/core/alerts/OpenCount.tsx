@@ -2,10 +2,12 @@ import { useEffect, useRef } from "react";
 import { Badge, toast } from "../../../shared/ui";
 import { t } from "./texts";
 import { useAlerts } from "./useAlerts";
+import { useMentionAlerts } from "./useMentionAlerts";
 
 /** The number of open alerts, on the bell. It also announces a critical alert that arrives while the app is open. */
 export function OpenCount() {
   const { data } = useAlerts("open");
+  useMentionAlerts(data?.items);
   const newestSeen = useRef<number>();
   const critical = data?.items.find(({ severity }) => severity === "critical");
   useEffect(() => {

@@ -4,8 +4,9 @@ import { useState } from "react";
 import { api, hasStatus, useLoad } from "../../../shared/api";
 import { customerName } from "../../../shared/conversation";
 import { Redirect } from "../../../shared/router";
-import { Button, EmptyState, LinkButton, Page, WhenLoaded } from "../../../shared/ui";
+import { Button, EmptyState, LinkButton, Page, Section, WhenLoaded } from "../../../shared/ui";
 import { CustomerJourney } from "./CustomerJourney";
+import { CustomerNotes } from "./CustomerNotes";
 import { MergedRecords } from "./MergedRecords";
 import { Privacy } from "./Privacy";
 import { Profile } from "./Profile";
@@ -14,7 +15,7 @@ import { useRights } from "./rights";
 import { t } from "./texts";
 
 export function CustomerPage({ id }: { id: string }) {
-  const { canEdit, canErase } = useRights();
+  const { canEdit, canErase, canAnnotate } = useRights();
   const [edited, setEdited] = useState<string>();
   const loaded = useLoad((signal) => api.get("/customers/{id}", { path: { id }, signal }), [id]);
   const { data, reload } = loaded;
@@ -45,6 +46,11 @@ export function CustomerPage({ id }: { id: string }) {
             <div className="customers-detail">
               <div className="stack">
                 <Profile customer={customer} />
+                {canAnnotate && (
+                  <Section title={t("notes")}>
+                    <CustomerNotes key={customer.id} customer={customer.id} mayWrite />
+                  </Section>
+                )}
                 <MergedRecords customer={customer} onEdit={setEdited} onChange={reload} />
                 {canErase && <Privacy customer={customer} />}
               </div>

@@ -40,12 +40,24 @@ export function NewCustomerButton() {
   );
 }
 
+interface EditDialogProps {
+  id: string;
+  /** The conversation through which an agent reaches the customer. */
+  conversation?: string;
+  onSaved: () => void;
+  onClose: () => void;
+}
+
+/** Returns the fields that can be changed through a conversation. */
+export function cardFields({ name, attributes, emails, phones, handles, externalIds }: CustomerInput) {
+  return { name, attributes, emails, phones, handles, externalIds };
+}
+
 /** Edits one record without those merged into it, so that separating them gives each its own data back. */
-export function EditDialog({ id, onSaved, onClose }: { id: string; onSaved: () => void; onClose: () => void }) {
-  const record = useLoad(
-    (signal) => api.getVersioned("/customers/{id}", { path: { id }, query: { merged: "false" }, signal }),
-    [id],
-  );
+export function EditDialog({ id, conversation, onSaved, onClose }: EditDialogProps) {
+  const path = { id: conversation ?? id };
+  const route = conversation ? "/conversations/{id}/customer" : "/customers/{id}";
+  const record = useLoad((signal) => api.getVersioned(route, { path, query: { merged: "false" }, signal }), [id]);
   if (!record.data)
     return (
       <Dialog title={t("editTitle")} onClose={onClose}>
@@ -55,7 +67,8 @@ export function EditDialog({ id, onSaved, onClose }: { id: string; onSaved: () =
   const { data, etag } = record.data;
   const save = async (body: CustomerInput) => {
     try {
-      await api.patch("/customers/{id}", { path: { id }, body, ifMatch: etag });
+      if (route === "/customers/{id}") await api.patch(route, { path, body, ifMatch: etag });
+      else await api.patch(route, { path, body: { ...cardFields(body), customer: data.id }, ifMatch: etag });
     } catch (error) {
       throw hasStatus(error, 412) ? new ApiError(412, { detail: t("changedMeanwhile") }) : error;
     }
@@ -67,6 +80,7 @@ export function EditDialog({ id, onSaved, onClose }: { id: string; onSaved: () =
       title={t("editTitle")}
       description={data.merged ? t("editMergedHint") : undefined}
       stored={data}
+      isForAgent={!!conversation}
       onSave={save}
       onClose={onClose}
     />
@@ -77,6 +91,8 @@ interface ProfileDialogProps {
   title: string;
   description?: string;
   stored: CustomerInput;
+  /** Leaves out the segment and the consents, which an agent cannot change. */
+  isForAgent?: boolean;
   onSave: (body: CustomerInput) => Promise<void>;
   onClose: () => void;
 }
@@ -127,7 +143,7 @@ function errorOf(errors: Readonly<Record<string, string>>, field: string, entrie
   return entry && message ? t("entryError", { entry, message }) : message;
 }
 
-function ProfileDialog({ stored, onSave, ...dialog }: ProfileDialogProps) {
+export function ProfileDialog({ stored, isForAgent, onSave, ...dialog }: ProfileDialogProps) {
   const { values, set, bind } = useFields(() => draftOf(stored));
   const setConsent = (purpose: string, granted: boolean) =>
     set(
@@ -139,12 +155,16 @@ function ProfileDialog({ stored, onSave, ...dialog }: ProfileDialogProps) {
       {(errors) => (
         <>
           <div className="customers-fields">
-            <Field label={t("name")} error={errors["/name"]}>
-              <Input maxLength={500} {...bind("name")} />
-            </Field>
-            <Field label={t("segment")} error={errors["/segment"]}>
-              <Input maxLength={64} {...bind("segment")} />
-            </Field>
+            <div className={isForAgent ? "customers-wide" : undefined}>
+              <Field label={t("name")} error={errors["/name"]}>
+                <Input maxLength={500} {...bind("name")} />
+              </Field>
+            </div>
+            {!isForAgent && (
+              <Field label={t("segment")} error={errors["/segment"]}>
+                <Input maxLength={64} {...bind("segment")} />
+              </Field>
+            )}
             {identifierKinds.map((kind) => (
               <Field key={kind} label={t(`field.${kind}`)} error={errorOf(errors, kind, lines(values[kind]))}>
                 <TextArea
@@ -159,7 +179,7 @@ function ProfileDialog({ stored, onSave, ...dialog }: ProfileDialogProps) {
           <FieldGroup label={t("attributes")} error={errorOf(errors, "attributes")}>
             <AttributeRows rows={values.attributes} onChange={(rows) => set("attributes", rows)} />
           </FieldGroup>
-          {values.consents.length > 0 && (
+          {values.consents.length > 0 && !isForAgent && (
             <FieldGroup label={t("consents")}>
               {values.consents.map(({ purpose, granted }) => (
                 <Checkbox

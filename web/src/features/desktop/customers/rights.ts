@@ -6,6 +6,8 @@ export function useRights() {
   const has = (...roles: string[]) => clusterRoles.some((role) => roles.includes(role));
   return {
     canEdit: has("admin", "supervisor", "integration"),
+    canAnnotate:
+      has("admin", "supervisor") && ["customers.edit", "conversations.notes"].every((id) => permissions.includes(id)),
     canErase: has("admin", "compliance"),
     canImport: permissions.includes("customers.import"),
     canExport: permissions.includes("customers.export"),

@@ -117,4 +117,14 @@ export const t = defineTexts({
   importHint:
     "One customer in each row, with an email address, a phone number or an ID. " +
     "A known customer is updated, and any other column can become an attribute.",
+  notes: "Notes",
+  addNote: "Add a customer note",
+  newNote: "Note about the customer",
+  notePlaceholder: "What should colleagues know next time?",
+  saveNote: "Save note",
+  discardNote: "Discard",
+  noteBy: "Note by {name}",
+  showAllNotes: "Show all {count} notes",
+  deleteNote: "Delete note",
+  deleteNoteHint: "Your colleagues will no longer see it. This cannot be undone.",
 } as const);

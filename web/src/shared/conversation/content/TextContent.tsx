@@ -9,11 +9,33 @@ function render(node: MarkupNode, key: number): ReactNode {
   return createElement(tag, { ...attributes, key }, children.map(render));
 }
 
+/** Wraps each of the marked texts in `mark`. */
+function highlighted(text: string, marked: readonly { text: string }[]): MarkupNode[] {
+  const [first, ...others] = marked;
+  if (!first) return [text];
+  return text
+    .split(first.text)
+    .flatMap((part, index) => [
+      ...(index > 0 ? [{ tag: "mark" as const, children: [first.text] }] : []),
+      ...highlighted(part, others),
+    ]);
+}
+
+interface TextContentProps {
+  text: string;
+  isFormatted?: boolean;
+  /** Texts to highlight in unformatted text. */
+  mentions?: readonly { text: string }[] | null;
+}
+
 /** A message's text. HTML stays text, and only HTTP and HTTPS addresses become links. */
-export const TextContent = memo(({ text, isFormatted }: { text: string; isFormatted?: boolean }) => {
+export const TextContent = memo(({ text, isFormatted, mentions }: TextContentProps) => {
+  const marked = [...(mentions ?? [])].sort((a, b) => b.text.length - a.text.length);
   const nodes = isFormatted
     ? parseChatMarkup(text)
-    : splitLinks(text).map(({ text, href }): MarkupNode => (href ? { tag: "a", href, children: [text] } : text));
+    : splitLinks(text).flatMap(({ text, href }): MarkupNode[] =>
+        href ? [{ tag: "a", href, children: [text] }] : highlighted(text, marked),
+      );
   return (
     <div className="message-text" dir="auto">
       {nodes.map(render)}

@@ -23,9 +23,10 @@ export const KindsContext = createContext<Kind[]>([]);
 /** The role that may write a kind of the cluster, beside administrators. */
 const otherWriters: Record<string, string> = { members: "supervisor", treatments: "rulesAuthor" };
 
-/** The kinds that have their editors under Automation, Engagement, Outbound, Quality, Workforce or Data retention. */
+/** The kinds that have their editors under Automation, Engagement, Outbound, Quality, Workforce or a page of their own. */
 export const kindsOfOtherAreas = [
   "retention-periods",
+  "role-options",
   "rules-schemas",
   "decision-tables",
   "worktypes",

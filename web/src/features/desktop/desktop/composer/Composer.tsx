@@ -17,6 +17,7 @@ import {
 import { flushSync } from "react-dom";
 import { events, useSession } from "../../../../shared/api";
 import type { ReplyEditorHandle } from "../../../../shared/channels";
+import { MentionPicker } from "../../../../shared/conversation";
 import { Banner, Button, Icon, IconButton, Tabs, useCommands } from "../../../../shared/ui";
 import { ChannelEditor, ReplyFields, ReplyFooter } from "../channel/ReplyFields";
 import { planReply } from "../channel/replying";
@@ -206,6 +207,7 @@ export function Composer({ work, handle }: { work: Work; handle?: Ref<ComposerHa
             if (isReply && target.value) events.typing(id);
           }}
         />
+        {!isReply && <MentionPicker conversation={id} field={field.ref} text={text} onChange={setText} />}
         {isReply && <ReplyFooter data={data} />}
         {isReply && <DraftFiles conversation={id} />}
         {refusal && (

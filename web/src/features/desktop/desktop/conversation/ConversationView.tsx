@@ -1,4 +1,5 @@
 import scriptIcon from "icons/card-checklist.svg";
+import historyIcon from "icons/clock-history.svg";
 import suggestionsIcon from "icons/lightbulb.svg";
 import linkIcon from "icons/link-45deg.svg";
 import detailsIcon from "icons/person-lines-fill.svg";
@@ -38,6 +39,8 @@ import { WhyMe } from "../customer/WhyMe";
 import { FollowUpBanner } from "../followup/FollowUpBanner";
 import { GuidanceBar } from "../guidance/GuidanceBar";
 import { ScriptPanel } from "../guidance/ScriptPanel";
+import { CustomerHistory, useHasHistory } from "../history/CustomerHistory";
+import { t as historyText } from "../history/texts";
 import { canLinkCustomer, servesCustomer, type Work, writableKinds } from "../model/work";
 import { desktopPath } from "../paths";
 import { shortcuts } from "../shortcuts";
@@ -91,6 +94,7 @@ function LoadedConversation({ work }: { work: Work }) {
   const task = itemPropsOf(useDesktop(), work);
   const campaign = useCampaign(work);
   const hasScript = !!data.guidance?.script;
+  const hasHistory = useHasHistory(data);
   const close = () => setDialog(undefined);
   const { drafts } = useDesktop();
   const drop = useFileDrop(writableKinds(work).includes("reply"), (files) => {
@@ -103,6 +107,7 @@ function LoadedConversation({ work }: { work: Work }) {
     if (isWide || part === "suggestions") document.getElementById(elementId)?.focus();
   };
   const showDetails = () => show("details", "customer-details");
+  const showHistory = () => show("history", "customer-history");
   const showScript = () => show("script", "conversation-script");
   const showSuggestions = () => show("suggestions", "conversation-suggestions");
   const hasComposer = !!segment && !task;
@@ -131,6 +136,18 @@ function LoadedConversation({ work }: { work: Work }) {
       shortcut: shortcuts.details,
       run: showDetails,
     },
+    ...(hasHistory
+      ? [
+          {
+            id: "desktop.history",
+            label: historyText("customerHistory"),
+            group,
+            icon: historyIcon,
+            menu: "help" as const,
+            run: showHistory,
+          },
+        ]
+      : []),
     { id: "desktop.why", label: t("whyMe"), group, icon: whyIcon, run: explain },
     ...(hasScript ? [{ id: "desktop.script", label: t("script"), group, icon: scriptIcon, run: showScript }] : []),
     ...(assist.isEnabled ? [knowledgeCommand] : []),
@@ -164,6 +181,8 @@ function LoadedConversation({ work }: { work: Work }) {
     });
   }
   parts.push({ id: "details", label: t("customerTab"), content: details });
+  const history = <CustomerHistory data={data} />;
+  if (hasHistory) parts.push({ id: "history", label: historyText("history"), content: history });
   const side = (parts.find((part) => part.id === chosenSide) ?? parts[0])?.id ?? "details";
   const seesSuggestions = isWide && side === "suggestions";
   return (
@@ -217,6 +236,11 @@ function LoadedConversation({ work }: { work: Work }) {
       {dialog === "details" && (
         <Dialog title={t("customerDetails")} onClose={close} closeOnOutsideClick>
           {details}
+        </Dialog>
+      )}
+      {dialog === "history" && (
+        <Dialog title={historyText("customerHistory")} onClose={close} closeOnOutsideClick>
+          {history}
         </Dialog>
       )}
       {dialog === "link" && <LinkCustomerDialog data={data} onClose={close} />}

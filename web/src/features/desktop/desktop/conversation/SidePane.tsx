@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { Tabs } from "../../../../shared/ui";
 import { t } from "../texts";
 
-export type Side = "script" | "suggestions" | "details";
+export type Side = "script" | "suggestions" | "details" | "history";
 
 export interface SidePart {
   id: Side;

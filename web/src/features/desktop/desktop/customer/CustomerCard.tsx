@@ -1,16 +1,29 @@
 import linkIcon from "icons/link-45deg.svg";
+import editIcon from "icons/pencil.svg";
+import addIcon from "icons/person-plus.svg";
+import { useState } from "react";
+import { useSession } from "../../../../shared/api";
 import { type Fact, Facts, TextContent } from "../../../../shared/conversation";
 import { CallNumber, usePhone } from "../../../../shared/phone";
 import { formatDate, labelOf, textFields } from "../../../../shared/text";
 import { Avatar, Badge, Button, ErrorState } from "../../../../shared/ui";
+import { CustomerNotes } from "../../customers/CustomerNotes";
+import { EditDialog } from "../../customers/ProfileDialog";
 import { NewMessageButton } from "../channel/NewMessage";
 import type { ConversationData } from "../model/conversationData";
 import { personName, titleOf, unverifiedEmail } from "../model/identity";
+import { canLinkCustomer, type Work } from "../model/work";
 import { useAgent, useDesktop } from "../state/context";
 import { t } from "../texts";
+import { NewCustomerDialog } from "./NewCustomerDialog";
+import { useMayEditCustomer } from "./rights";
+import { t as cardText } from "./texts";
 import { UnverifiedLink } from "./UnverifiedLink";
 
-export function CustomerCard({ data, onLink }: { data: ConversationData; onLink: (() => void) | undefined }) {
+export function CustomerCard({ work, onLink }: { work: Work; onLink: () => void }) {
+  const { data } = work;
+  const mayEdit = useMayEditCustomer(work);
+  const readsNotes = useSession().permissions.includes("conversations.notes");
   const { conversation, customer, customerError } = data;
   const live = useDesktop().conversation(data.id);
   const typedEmail = unverifiedEmail(data);
@@ -32,16 +45,56 @@ export function CustomerCard({ data, onLink }: { data: ConversationData; onLink:
         {abandonedContacts > 0 && <Badge tone="warning">{t("abandonedContacts", { count: abandonedContacts })}</Badge>}
       </div>
       <Facts facts={contactFacts(data, typedEmail)} />
-      {claimed && <UnverifiedLink data={data} customer={claimed} onLink={onLink} />}
+      {claimed && <UnverifiedLink data={data} customer={claimed} onLink={canLinkCustomer(work) ? onLink : undefined} />}
       {conversation?.degraded && <p className="muted">{t("degraded")}</p>}
       {customerError !== undefined && <ErrorState error={customerError} onRetry={() => live?.reloadCustomer()} />}
+      {!claimed && <CardActions work={work} onLink={onLink} />}
+      {customer && readsNotes && (
+        <CustomerNotes key={customer.id} customer={customer.id} conversation={data.id} mayWrite={mayEdit && !claimed} />
+      )}
       {customer && <NewMessageButton customer={customer} />}
-      {onLink && !claimed && (
-        <Button icon={linkIcon} onClick={onLink}>
+    </section>
+  );
+}
+
+function CardActions({ work, onLink }: { work: Work; onLink: () => void }) {
+  const { data } = work;
+  const live = useDesktop().conversation(data.id);
+  const mayEdit = useMayEditCustomer(work);
+  const [dialog, setDialog] = useState<"new" | "edit">();
+  const close = () => setDialog(undefined);
+  return (
+    <div className="details-badges">
+      {canLinkCustomer(work) && (
+        <Button size="small" icon={linkIcon} onClick={onLink}>
           {t("linkCustomer")}
         </Button>
       )}
-    </section>
+      {mayEdit && !data.conversation?.customerId && (
+        <Button size="small" icon={addIcon} onClick={() => setDialog("new")}>
+          {cardText("newCustomer")}
+        </Button>
+      )}
+      {mayEdit && data.customer && (
+        <>
+          <Button size="small" icon={editIcon} onClick={() => setDialog("edit")}>
+            {cardText("edit")}
+          </Button>
+          <Button size="small" icon={linkIcon} onClick={onLink}>
+            {cardText("wrongCustomer")}
+          </Button>
+        </>
+      )}
+      {dialog === "new" && <NewCustomerDialog data={data} onClose={close} />}
+      {dialog === "edit" && data.customer && (
+        <EditDialog
+          id={data.customer.id}
+          conversation={data.id}
+          onSaved={() => live?.reloadCustomer()}
+          onClose={close}
+        />
+      )}
+    </div>
   );
 }
 

@@ -13,7 +13,8 @@ import { ConsentButton } from "../channel/ConsentButton";
 import { t as channelText } from "../channel/texts";
 import type { ConversationData } from "../model/conversationData";
 import { addressOf, isOfCampaign, skillNamesOf } from "../model/identity";
-import { canLinkCustomer, servesCustomer, type Work } from "../model/work";
+
+import { servesCustomer, type Work } from "../model/work";
 import { TaskSection } from "../task/CreateTask";
 import { t } from "../texts";
 import { CustomerCard } from "./CustomerCard";
@@ -44,7 +45,7 @@ export function CustomerDetails({ work, campaign, onLink, onCallBack, onExplain 
   );
   return (
     <aside id="customer-details" className="details" aria-label={t("customerDetails")} tabIndex={-1}>
-      <CustomerCard data={data} onLink={canLinkCustomer(work) ? onLink : undefined} />
+      <CustomerCard work={work} onLink={onLink} />
       {treatment && (
         <DetailSection title={t("treatmentNamed", { name: labelOf(treatment.id) })}>
           {treatment.agentMessage && <Banner icon={treatmentIcon}>{treatment.agentMessage}</Banner>}

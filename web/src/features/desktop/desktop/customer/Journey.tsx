@@ -1,7 +1,9 @@
 import { useState } from "react";
 import { api, useLoad } from "../../../../shared/api";
 import { JourneyList, summariseJourney } from "../../../../shared/conversation";
+import { RecordDialog } from "../../../../shared/history";
 import { Button, WhenLoaded } from "../../../../shared/ui";
+import { useHasHistory } from "../history/CustomerHistory";
 import { type ConversationData, nameOf } from "../model/conversationData";
 import { t } from "../texts";
 
@@ -10,7 +12,10 @@ const eventsPerStep = 100;
 const maxEvents = 500;
 
 /** The customer's conversations and other recorded events, the newest first. */
-export function Journey({ data: { id, conversation } }: { data: ConversationData }) {
+export function Journey({ data }: { data: ConversationData }) {
+  const { id, conversation } = data;
+  const mayOpen = useHasHistory(data);
+  const [opened, setOpened] = useState<string>();
   const [limit, setLimit] = useState(eventsPerStep);
   const journey = useLoad(
     (signal) => api.get("/conversations/{id}/journey", { path: { id }, query: { limit }, signal }),
@@ -24,7 +29,12 @@ export function Journey({ data: { id, conversation } }: { data: ConversationData
         if (steps.length === 0) return <p className="muted">{t("emptyJourney")}</p>;
         return (
           <>
-            <JourneyList steps={steps} nameOf={(kind, key) => nameOf(names, kind, key)} />
+            <JourneyList
+              steps={steps}
+              nameOf={(kind, key) => nameOf(names, kind, key)}
+              onOpen={mayOpen ? setOpened : undefined}
+            />
+            {opened && <RecordDialog id={opened} onClose={() => setOpened(undefined)} />}
             {nextCursor && limit < maxEvents && (
               <Button size="small" busy={journey.loading} onClick={() => setLimit(limit + eventsPerStep)}>
                 {t("showEarlier")}

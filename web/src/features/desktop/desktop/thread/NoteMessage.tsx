@@ -17,6 +17,7 @@ export function NoteMessage({ note, data, isGrouped }: { note: Note; data: Conve
       time={time}
       isGrouped={isGrouped}
       text={text}
+      mentions={note.mentions}
       actions={<MessageMenu data={data} note={note} />}
     />
   );

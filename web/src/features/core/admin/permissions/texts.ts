@@ -1,0 +1,26 @@
+import { defineTexts } from "../../../../shared/text";
+
+export const t = defineTexts({
+  title: "Agent permissions",
+  section: "What every agent may do",
+  about:
+    "These apply to the built-in role agent, within each agent's divisions, and are audited. To give one to only some agents, switch it off here and add it to a custom role.",
+  saved: "Saved. It applies to signed-in agents at once.",
+} as const);
+
+/** A permission that is missing here is shown by its id. */
+export const descriptions: Record<string, { label: string; hint: string }> = {
+  "conversations.history": {
+    label: "Read history",
+    hint: "Open any conversation or task, with its notes, summaries and files, also those of colleagues.",
+  },
+  "conversations.search": { label: "Search conversations", hint: "Find conversations by text, customer or reference." },
+  "conversations.share": {
+    label: "Mention and share",
+    hint: "Notify a colleague in a note or a team chat, who may then read that conversation for 30 days.",
+  },
+  "customers.edit": {
+    label: "Edit customers",
+    hint: "Create and edit the customer of a conversation, add notes about them, and correct a wrong link.",
+  },
+};

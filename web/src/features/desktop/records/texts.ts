@@ -1,0 +1,8 @@
+import { defineTexts } from "../../../shared/text";
+
+export const t = defineTexts({
+  conversation: "Conversation",
+  details: "Details",
+  readOnly: "Read only",
+  refresh: "Refresh",
+} as const);

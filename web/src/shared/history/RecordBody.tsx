@@ -1,0 +1,124 @@
+import lockIcon from "icons/lock.svg";
+import type { ReactNode } from "react";
+import { hasStatus, useSession } from "../api";
+import type { Message } from "../api/generated";
+import { TranscriptMessage } from "../channels";
+import {
+  Bubble,
+  type BubbleProps,
+  Facts,
+  NoteForm,
+  type PlacedSummary,
+  placeSummaries,
+  SummaryCard,
+} from "../conversation";
+import { formatDate, textFields } from "../text";
+import { Button, DeliveryStatus, EmptyState, StaleBanner, WhenLoaded } from "../ui";
+import { caseFacts, Description, itemFacts } from "../workitem";
+import { type RecordData, titleOfRecord } from "./record";
+import { t } from "./texts";
+import type { LoadedRecord } from "./useRecord";
+
+/** A conversation's messages with its notes, summaries and wrap-ups between them. Only notes can be added. */
+export function RecordBody({ record, withNoteForm }: { record: LoadedRecord; withNoteForm?: boolean }) {
+  const mayNote = useSession().permissions.includes("conversations.notes");
+  if (hasStatus(record.error, 403, 404))
+    return <EmptyState icon={lockIcon} title={t("noAccess")} description={t("noAccessHint")} />;
+  return (
+    <WhenLoaded result={record}>
+      {(data) => (
+        <>
+          <StaleBanner result={record} />
+          <Transcript data={data}>
+            {data.hasOlder && (
+              <Button size="small" busy={record.loading} onClick={record.showOlder}>
+                {t("showEarlier")}
+              </Button>
+            )}
+          </Transcript>
+          {withNoteForm && mayNote && !data.conversation.erasedAt && (
+            <div className="record-note">
+              <NoteForm id={data.conversation.id} placeholder={t("notePlaceholder")} onSent={record.reload} />
+            </div>
+          )}
+        </>
+      )}
+    </WhenLoaded>
+  );
+}
+
+function Transcript({ data, children }: { data: RecordData; children: ReactNode }) {
+  const { item, worktype } = data;
+  const entries = entriesOf(data);
+  return (
+    <section className="record-transcript" aria-label={t("transcript")}>
+      {item && <Description item={item} />}
+      {item && <Facts facts={[...itemFacts(item, worktype), ...caseFacts(item, worktype)]} />}
+      {children}
+      {entries.length === 0 && !item && <p className="muted">{t("noMessages")}</p>}
+      {entries.map((entry, index) => {
+        const day = formatDate(entry.time);
+        const previous = entries[index - 1];
+        return (
+          <div key={entry.key}>
+            {(!previous || formatDate(previous.time) !== day) && <p className="record-day">{day}</p>}
+            <EntryView entry={entry} data={data} />
+          </div>
+        );
+      })}
+    </section>
+  );
+}
+
+type Entry = { key: string; time: number } & (
+  | { message: Message }
+  | { note: Pick<BubbleProps, "from" | "author" | "text" | "mentions" | "footer"> }
+  | { placed: PlacedSummary }
+);
+
+function agentName({ names }: RecordData, id: string): string {
+  return textFields(names.agents).get(id) ?? id;
+}
+
+function entriesOf(data: RecordData): Entry[] {
+  const { segments } = data.conversation;
+  const messages = data.messages.map(
+    (message): Entry => ({ key: `m${message.number}`, time: Date.parse(message.time), message }),
+  );
+  const notes = data.notes.map(
+    ({ id, kind, author, time, text, mentions }): Entry => ({
+      key: `n${id}`,
+      time: Date.parse(time),
+      note: { from: kind, author: author.name, text, mentions },
+    }),
+  );
+  const wrapUps = segments.flatMap(({ id, agent, notes: text, endedAt }): Entry[] => {
+    if (!text || !endedAt) return [];
+    const note = { from: "note", author: agentName(data, agent), text, footer: t("wrapUpNote") } as const;
+    return [{ key: `w${id}`, time: Date.parse(endedAt), note }];
+  });
+  const cards = (data.summaries ? placeSummaries(data.summaries, segments) : []).map(
+    (placed): Entry => ({ key: placed.key, time: placed.time, placed }),
+  );
+  const start = data.hasOlder ? (messages[0]?.time ?? 0) : 0;
+  return [...messages, ...notes, ...wrapUps, ...cards]
+    .filter(({ time }) => time >= start)
+    .sort((a, b) => a.time - b.time);
+}
+
+function EntryView({ entry, data }: { entry: Entry; data: RecordData }) {
+  if ("placed" in entry) return <SummaryCard entry={entry.placed} agentName={(id) => agentName(data, id)} />;
+  if ("note" in entry) return <Bubble {...entry.note} time={entry.time} isGrouped={false} />;
+  const { from, agent, delivery } = entry.message;
+  const sender = agent ? agentName(data, agent) : t("automatic");
+  return (
+    <TranscriptMessage
+      conversation={data.conversation.id}
+      channel={data.channel}
+      message={entry.message}
+      messages={data.messages}
+      author={from === "customer" ? titleOfRecord(data) : sender}
+      footer={delivery?.state === "failed" && <DeliveryStatus {...delivery} />}
+    />
+  );
+}

@@ -1,0 +1,9 @@
+import "./history.css";
+
+export { DesktopLink } from "./DesktopLink";
+export { recordPath, recordsPath } from "./paths";
+export { RecordBody } from "./RecordBody";
+export { RecordDialog } from "./RecordDialog";
+export { RecordFacts } from "./RecordFacts";
+export { agentsOf, mediumOfConversation, outcomeOf, type RecordData, subjectOf, titleOfRecord } from "./record";
+export { useRecord } from "./useRecord";
