@@ -56,24 +56,27 @@ enum CustomerNoteRoutes {
     @Sendable private static func add(
         _ call: Call, _ customer: NotedCustomer, _ note: NewCustomerNote
     ) async throws -> CustomerNote {
-        try requireVerified(customer)
+        try requireWritable(customer)
         return try await CustomerNoteStore(services: call.services).add(
             note.text, clientID: note.clientId, to: customer)
     }
 
     @Sendable private static func delete(_ call: Call, _ customer: NotedCustomer) async throws -> NoContent {
-        try requireVerified(customer)
+        try requireWritable(customer)
         guard try await Set(LegalHolds(call.services).customers).isDisjoint(with: customer.records) else {
             throw Problem.conflict("The customer is under a legal hold, so notes cannot be deleted.")
         }
-        let deletesAny = customer.user.clusterRoles.contains { [.admin, .supervisor].contains($0) }
+        let deletesAny = customer.isSupervisor
         let isDeleted = try await CustomerNoteStore(services: call.services)
             .delete(Int(call["noteId"]) ?? 0, by: deletesAny ? nil : customer.user.id, of: customer)
         guard isDeleted else { throw Problem.notFound(deletesAny ? "such note" : "such note of yours") }
         return NoContent()
     }
 
-    private static func requireVerified(_ customer: NotedCustomer) throws {
+    private static func requireWritable(_ customer: NotedCustomer) throws {
+        guard customer.isSupervisor || customer.isServed else {
+            throw Problem.forbidden("An agent can change the notes only from accepting until the end of wrap-up.")
+        }
         guard customer.isUnverified else { return }
         throw Problem.conflict("The link is unverified. Confirm who the customer is before you change the notes.")
     }

@@ -12,7 +12,10 @@ struct NotedCustomer: Sendable {
     private let served: String?
     /// Whether the person in that conversation has only claimed to be the customer.
     let isUnverified: Bool
+    /// False for an agent whose part in that conversation has not begun, or is wrapped up.
+    let isServed: Bool
 
+    var isSupervisor: Bool { user.clusterRoles.contains { [.admin, .supervisor].contains($0) } }
     /// Nil for all.
     var readDivisions: [String]? { user.seesAllDivisions ? nil : user.divisions + [served].compactMap(\.self) }
     /// Empty for all.
@@ -34,5 +37,7 @@ struct NotedCustomer: Sendable {
         records = [customer.id] + (customer.merged ?? [])
         served = conversation?.division.nonBlank
         isUnverified = conversation?.customerUnverified == true
+        let own = conversation?.segments.filter { $0.agent == user.id } ?? []
+        isServed = own.contains { ["connected", "wrapUp"].contains($0.state) }
     }
 }
