@@ -315,6 +315,25 @@ standardResponses:
     keywords: [thanks, close]
     text: "Thanks for getting in touch, {{customer.firstName}}. Enjoy the trail! {{agent.firstName}}, {{queue.name}}"
 
+macros:
+  - id: refund-done
+    name: Refund issued
+    description: Confirms the refund, and finishes the conversation.
+    division: shop
+    actions:
+      - {type: reply, response: refund-timing}
+      - {type: note, text: "Refund confirmed by {{agent.name}}."}
+      - {type: end, wrapUpCode: refund-issued}
+  - id: wait-for-order-number
+    name: Wait for the order number
+    description: Asks for it, and snoozes until the reply, at most for a day.
+    division: shop
+    actions: [{type: reply, response: order-number}, {type: snooze, minutes: 1440}]
+
+awayReasons:
+  - {id: warehouse, name: In the warehouse, presence: away, limitMinutes: 20, division: shop}
+  - {id: huddle, name: Team huddle, presence: meeting, limitMinutes: 15, division: shop}
+
 rulesSchemas:
   - id: shop-routing
     name: Fernway routing

@@ -23,7 +23,7 @@ import trunksIcon from "icons/hdd-network.svg";
 import agentsIcon from "icons/headset.svg";
 import queuesIcon from "icons/inboxes.svg";
 import oauthClientsIcon from "icons/key.svg";
-import macrosIcon from "icons/lightning-charge.svg";
+import macrosIcon from "icons/magic.svg";
 import attendantsIcon from "icons/mic.svg";
 import skillsIcon from "icons/mortarboard.svg";
 import voiceQueuesIcon from "icons/music-note-beamed.svg";

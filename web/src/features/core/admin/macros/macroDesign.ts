@@ -42,6 +42,6 @@ export const macroDesign: Design = {
   hints: { actions: { items: action } },
   sections: [
     { title: adminText("general"), fields: ["name", "description", "division"] },
-    { title: t("actions"), fields: ["actions"] },
+    { title: t("whatItDoes"), fields: ["actions"] },
   ],
 };

@@ -2,6 +2,7 @@ import { defineTexts } from "../../../../shared/text";
 
 export const t = defineTexts({
   actions: "Actions",
+  whatItDoes: "What it does",
   action: "Action",
   type: "What to do",
   typeHint: "Transfer, snooze and end must come last.",

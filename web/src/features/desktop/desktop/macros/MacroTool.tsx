@@ -1,4 +1,4 @@
-import macroIcon from "icons/lightning-charge.svg";
+import macroIcon from "icons/magic.svg";
 import { useState } from "react";
 import { useList, useLoad, useSession } from "../../../../shared/api";
 import type { Macro } from "../../../../shared/api/generated";
