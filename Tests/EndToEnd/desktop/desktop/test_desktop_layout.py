@@ -64,3 +64,16 @@ def test_only_the_agents_markup_becomes_formatting(desk):
     expect(reply.get_by_role("link", name="the guide")).to_have_attribute("href", "https://shop.example/guide")
     expect(reply.get_by_role("listitem")).to_have_count(2)
     expect(desk.ui.work).to_contain_text("You: Yes, see the guide:")
+
+
+def test_the_keyboard_reaches_each_messages_menu_and_copies_its_text(open_desk):
+    desk = open_desk(page_options={"permissions": ["clipboard-read", "clipboard-write"]})
+    desk.chat("FW-1042")
+    desk.ui.send("Thank you")
+    expect(desk.ui.log.locator("button[tabindex='0']")).to_have_count(1)
+
+    for key in ("Shift+Tab", "Shift+Tab", "ArrowUp", "Enter", "Enter"):
+        desk.page.keyboard.press(key)
+
+    expect(desk.page.get_by_text("Copied.")).to_be_visible()
+    assert desk.page.evaluate("navigator.clipboard.readText()") == "FW-1042"

@@ -6,7 +6,9 @@ import time
 import pytest
 from playwright.sync_api import expect
 
+from support.api import refused
 from support.desktop_page import DesktopPage
+from support.providers.mail import Mail
 from support.waiting import until
 from support.widget_page import WidgetPage
 
@@ -106,3 +108,50 @@ def test_a_chat_of_ten_messages_reads_nothing_between_its_start_and_its_end(cent
     requests = [request for step in steps for request in step] + agent.take() + visitor.take()
     # Up to five of these depend on the order in which the first and the last frames arrive.
     assert len(requests) <= 36, requests
+
+
+@pytest.mark.main_path
+def test_five_conversations_reload_in_25_requests(assisted, centre, people):
+    assisted.copilot()
+    queue = assisted.queue
+    both = {"media": {"chat": {"maximum": 3}, "email": {"maximum": 2, "mayBeInterruptedBy": ["chat"]}}}
+    desktop = DesktopPage(people.signed_in(centre.agent("Bea Lund", queue, utilization=both))).go_on_queue()
+    names = ["Ada", "Ben", "Cleo", "Dan", "Eva"]
+    with Mail(centre) as mail:
+        mail.connect(queue)
+        for name in names:
+            centre.customer(name, emails=[address := centre.email(name.lower())])
+            if name in names[:2]:
+                mail.write(address, f"{name} asks")
+            else:
+                centre.visitor(centre.deployment(queue, askEmail=True), email=address).say(f"{name} asks")
+            desktop.accept_offer(f"{name} asks")
+
+        traffic = Traffic(desktop.page)
+
+        traffic.settle("ready", "watching", "state", "queues")
+        for name in names:
+            expect(desktop.work.filter(has_text=f"{name} asks").locator("strong")).to_have_text(name)
+        desktop.expect_messages(["Eva asks"], "customer")
+        desktop.page.clock.run_for(5000)
+        requests = traffic.take()
+        assert len(requests) <= 25, "\n".join(requests)
+        desktop.open("Cleo")
+        expect(desktop.page.get_by_role("tab", name="Suggestions")).to_be_visible()
+
+
+def test_overviews_leave_out_what_the_agent_may_not_read(centre, other_centre):
+    own, colleagues, foreign = centre.chat("Mine"), centre.chat(name="Bob Stone"), other_centre.chat()
+    own.add_note("Call back")
+
+    ids = ",".join([own.id, colleagues.id, foreign.id, "missing"])
+    [overview] = own.agent.api.get("/conversation-overviews", ids=ids)["items"]
+
+    assert (overview["id"], overview["notes"][0]["text"]) == (own.id, "Call back")
+    assert overview["messages"]["items"] == own.agent.api.get(f"{own.path}/messages")["items"]
+    assert overview["names"]["queues"] == {own.queue: "Queue of Ann Lee"}
+    assert overview["parts"] == {"unrecordedSegment": centre.conversation(own.id)["segments"][0]["id"]}
+    too_many = ",".join(map(str, range(21)))
+    assert (
+        "at most 20" in refused(own.agent.api.request("GET", f"/conversation-overviews?ids={too_many}"), 400)["detail"]
+    )
