@@ -10,9 +10,9 @@ interface Selection {
   end: number;
 }
 
-/** Gives the composer the focus if it was lost because the focused button has disappeared. */
+/** Gives the composer the focus after an action, whose button has disappeared or was in the More menu. */
 export function recoverFocus(): void {
-  if (document.activeElement !== document.body || !mayAutoFocus()) return;
+  if (!document.activeElement?.matches("body, .conversation-more") || !mayAutoFocus()) return;
   document.querySelector<HTMLElement>(".composer :is(.rich-text, textarea)")?.focus();
 }
 

@@ -12,7 +12,13 @@ export function MoreMenu() {
     <Menu
       label={t("moreActions")}
       trigger={(attributes) => (
-        <Button variant="ghost" icon={moreIcon} disabled={listed.length === 0} {...attributes}>
+        <Button
+          variant="ghost"
+          className="conversation-more"
+          icon={moreIcon}
+          disabled={listed.length === 0}
+          {...attributes}
+        >
           {t("more")}
         </Button>
       )}

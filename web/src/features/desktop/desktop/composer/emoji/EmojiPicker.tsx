@@ -11,8 +11,8 @@ declare const emojiList: string;
 const groups = parseEmojiList(emojiList);
 const all = groups.flatMap(({ members }) => members);
 const columns = 8;
-const maxFrequent = 4 * columns;
-const usual = [..."🙂😊😀😅😂😉😍🤔😔😢👍👋🙏👏👌💪🎉✨⭐✅❌💡📦🚚📅⏰📞📧🔗📎🎁💳"];
+const maxFrequent = 5 * columns;
+const usual = [..."🙂😊😀😅😂😉😍🤔😔😢👍👋🙏👏👌💪🎉✨⭐✅❌💡📦🚚📅⏰📞📧🔗📎🎁💳🙌🤝😎🥳👀💬🔒🌞"];
 
 interface Habits {
   recent: string[];
