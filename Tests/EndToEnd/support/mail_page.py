@@ -4,11 +4,10 @@ import base64
 
 from playwright.sync_api import FilePayload, FrameLocator, Locator, expect
 
-from support.browser import People
+from support.browser import LAPTOP, People
 from support.channels import ChannelAgent
 from support.desktop_page import DesktopPage
 
-LAPTOP = {"width": 1366, "height": 650}
 TRANSFER = """(target, { type, data, files }) => {
     const transfer = new DataTransfer();
     for (const [format, value] of Object.entries(data)) transfer.setData(format, value);

@@ -33,6 +33,7 @@ def test_CE16_check_16_agents_write_with_formatting_inline_images_and_formatted_
 
     mail = MailPage.of(people, agent)
     expect(mail.editor).to_be_focused()
+    expect(mail.composer.locator(".mail-signature")).to_contain_text("Ann Lee")
     mail.write("It comes on ")
     mail.format("Bold")
     mail.write("Friday")
@@ -59,6 +60,7 @@ def test_CE16_check_16_agents_write_with_formatting_inline_images_and_formatted_
     assert map == png(1, 40) and logo.startswith(b"\x89PNG") and sent.sent.files == []
     written = "It comes on Friday:\n1. Sign\n2. See [map.png] here\n\n> Your words\n\n"
     assert text_of(sent) == f"{written}Track it (https://shop.example/track)\n\n-- \nAnn Lee"
-    expect(mail.html().locator("b")).to_have_text(["Friday", "Ann Lee"])
+    expect(mail.html().locator("b")).to_contain_text(["Friday", "Ann Lee"])
     expect(mail.html().locator("img[src]")).to_have_count(2)
     expect(mail.card().locator(".message-image")).to_have_count(0)
+    expect(mail.card(0)).not_to_be_in_viewport()

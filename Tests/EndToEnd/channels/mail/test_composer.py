@@ -95,7 +95,7 @@ def test_a_formatted_draft_survives_a_reload_agrees_across_tabs_and_leaves_with_
     expect(first.editor.get_by_alt_text("shot-1.png")).to_have_js_property("naturalWidth", 8)
     until(lambda: "two" in agent.user.api.get(f"{agent.path}/mail-draft")["text"], "the draft on the server")
     elsewhere = MailPage.of(people, agent)
-    expect(elsewhere.editor.locator("b").first).to_have_text("One")
+    expect(elsewhere.editor.locator("b")).to_have_text("One two")
     elsewhere.page.close()
 
     first.desktop.act("End")
@@ -109,7 +109,7 @@ def test_a_formatted_draft_survives_a_reload_agrees_across_tabs_and_leaves_with_
 
 
 def test_a_standard_response_is_formatted_and_its_placeholder_must_be_filled(centre, people, mailbox):
-    centre.standard_response("Refund", "We refund **{{amount}}** today.")
+    centre.standard_response("Refund", "We refund **{{attributes.amount}}** today.")
     mail = MailPage.of(people, serve(mailbox, quoteHistory=False))
 
     mail.write("Hello\n/")
@@ -117,7 +117,7 @@ def test_a_standard_response_is_formatted_and_its_placeholder_must_be_filled(cen
     mail.desktop.insert_response("Refund")
     mail.editor.press("End")
     mail.editor.press("Control+Enter")
-    expect(mail.composer).to_contain_text("Fill in {{amount}}")
+    expect(mail.composer).to_contain_text("Fill in {{attributes.amount}}")
     mail.write("49")
     mail.page.keyboard.press("Alt+n")
     mail.page.keyboard.type("A note")
@@ -165,4 +165,4 @@ def test_recipients_are_completed_and_a_sent_mail_is_forwarded(centre, other_cen
 
     forward = mailbox.expect(2)[1]
     assert (forward.envelope.rcpt_tos, forward["Subject"]) == ([centre.email("lind"), DEPOT], "Fwd: Re: My order")
-    assert "Forwarded message" in text_of(forward) and "<b>Where is it?</b>" in html_of(forward)
+    assert f"From: Orders <{mailbox.address}>" in text_of(forward) and "<b>Where is it?</b>" in html_of(forward)

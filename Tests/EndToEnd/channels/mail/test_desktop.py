@@ -87,6 +87,8 @@ def test_a_draft_moves_to_another_browser_and_keeps_its_recipients(people, mailb
     expect(home.conversation.get_by_role("alert")).to_contain_text("“archive” is not an email address")
     home.conversation.get_by_label("Bcc", exact=True).fill('"Lee, Bo" <a@b.example>')
     home.act("Signature")
+    home.page.get_by_role("textbox", name="Signature").press("Escape")
+    home.act("Signature")
     home.page.get_by_role("textbox", name="Signature").fill("Yours, Ann")
     home.page.get_by_role("button", name="Save").click()
     expect(home.conversation).to_contain_text("Yours, Ann")

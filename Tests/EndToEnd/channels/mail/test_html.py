@@ -1,6 +1,8 @@
 """HTML in outgoing mail, remote pictures and the completion of recipients, through the API."""
 
 import base64
+import select
+import socket
 import uuid
 
 from support.api import pointers, refused
@@ -15,6 +17,11 @@ DEPOT = "depot@carrier.example"
 
 def data_url(content):
     return f"data:image/png;base64,{base64.b64encode(content).decode()}"
+
+
+def original_of(agent):
+    original = agent.user.api.get(f"{agent.path}/channel")["received"][0]["details"]["original"]
+    return f"{agent.path}/files/{original}/mail"
 
 
 def structure(mail):
@@ -127,11 +134,10 @@ def test_remote_pictures_are_fetched_only_on_request_and_only_if_they_are_images
         images = "".join(f'<img src="{remote.url}{path}">' for path in replies)
         question.add_alternative(f'{images}<img src="{remote.url}/pixel" width="1" height="1">', "html")
         agent = serve(mailbox, question)
-        original = agent.user.api.get(f"{agent.path}/channel")["received"][0]["details"]["original"]
-        agent.user.api.get(f"{agent.path}/files/{original}/mail")
+        agent.user.api.get(original_of(agent))
         assert remote.requests == []
 
-        pictures = agent.user.api.post(f"{agent.path}/files/{original}/mail/remote-pictures")["pictures"]
+        pictures = agent.user.api.post(f"{original_of(agent)}/remote-pictures")["pictures"]
 
     assert {each["source"].removeprefix(remote.url): each.get("url") or each["failure"] for each in pictures} == {
         "/moved": data_url(png(5)),
@@ -141,6 +147,20 @@ def test_remote_pictures_are_fetched_only_on_request_and_only_if_they_are_images
         "/loop": "The address redirects more than 3 times.",
         "/gone": "The server responded with 404.",
     }
+
+
+def test_a_picture_at_a_private_address_is_refused_also_after_a_redirect(mailbox):
+    with socket.create_server(("127.0.0.2", 0)) as private, JsonServer() as remote:
+        address = f"http://127.0.0.2:{private.getsockname()[1]}/lamp"
+        remote.respond = lambda _: Reply(b"", 302, {"Location": address})
+        question = mailbox.compose(ZOE, "See")
+        question.add_alternative(f'<img src="{address}"><img src="{remote.url}/moved">', "html")
+        agent = serve(mailbox, question)
+
+        pictures = agent.user.api.post(f"{original_of(agent)}/remote-pictures")["pictures"]
+
+        assert ["is not a public address" in each["failure"] for each in pictures] == [True, True]
+        assert select.select([private], [], [], 0)[0] == []
 
 
 def test_only_addresses_that_the_divisions_agents_have_entered_are_completed(other_centre, mailbox):

@@ -4,10 +4,10 @@ import os
 
 from playwright.sync_api import expect
 
-from support.browser import assert_accessible
+from support.browser import LAPTOP, assert_accessible
 from support.images import png
 from support.json_server import JsonServer, Reply
-from support.mail_page import LAPTOP, MailPage
+from support.mail_page import MailPage
 from support.mail_replies import ZOE, orders_mailbox, serve
 from support.providers.mail import text_of
 from support.waiting import until_equal

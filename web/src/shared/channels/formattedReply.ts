@@ -29,7 +29,7 @@ export function withEarlierReply(draft: ReplyDraft, earlier: ReplyDraft): ReplyD
   const others = draft.attachments.filter(({ url }) => !earlier.attachments.some((each) => each.url === url));
   return {
     reply: parts.map(({ reply }) => reply).join("\n"),
-    attachments: [...earlier.attachments, ...others],
+    attachments: [...earlier.attachments.filter(({ redacted }) => !redacted), ...others],
     options: withHtml(earlier.options, parts.map(replyHtml).join("")),
   };
 }

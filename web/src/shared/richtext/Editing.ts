@@ -45,7 +45,8 @@ export class Editing implements EditorHandle {
       handleTextInput: handleText,
       handlePaste: (_, event, slice) => this.paste(event, slice),
       handleDrop: (_, event) => this.drop(event),
-      handleDOMEvents: { beforeinput: (view, event) => takeHistoryInput(view, event) },
+      // ProseMirror would cancel Escape, which a dialog around the editor needs.
+      handleDOMEvents: { beforeinput: takeHistoryInput, keydown: (_, { key }) => key === "Escape" },
       transformPastedHTML: (html) => separateCells(withoutStyles(html)),
       transformPasted: (slice) => this.pictures.admit(slice),
       clipboardTextParser: (text, position) => sliceOfText(text, position.marks()),

@@ -32,13 +32,13 @@ export function linkAddress(entered: string): string | undefined {
 }
 
 /**
- * Prepares foreign HTML for the parser. The page's policy refuses styles even in a document that is never shown, so
- * `style` attributes get another name. Paragraphs that had margins get an empty line between them.
+ * Prepares foreign HTML for the parser. The page's policy reports styles and event handlers even in a document that is
+ * never shown, so those attributes get other names. Paragraphs that had margins get an empty line between them.
  */
 export function withoutStyles(html: string): string {
   return html
     .replace(/<style\b[\s\S]*?(<\/style\s*>|$)/gi, "")
     .replace(/<(base|link|meta)\b[^<>]*>/gi, "")
     .replace(/<\/p>\s*(?=<p[\s>])(?!<p[^<>]*(Mso|margin(-top)?: *0(?![.\d])))/gi, "</p><div><br></div>")
-    .replace(/<[a-z][^<>]*>/gi, (tag) => tag.replace(/\sstyle\s*=/gi, " data-style="));
+    .replace(/<[a-z][^<>]*>/gi, (tag) => tag.replace(/\s(style|on\w+)\s*=/gi, " data-$1="));
 }

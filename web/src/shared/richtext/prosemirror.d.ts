@@ -204,7 +204,10 @@ declare module "prosemirror-view" {
     handleTextInput?: (view: EditorView, from: number, to: number, text: string) => boolean;
     handlePaste?: (view: EditorView, event: ClipboardEvent, slice: Slice) => boolean;
     handleDrop?: (view: EditorView, event: DragEvent) => boolean;
-    handleDOMEvents?: { beforeinput?: (view: EditorView, event: InputEvent) => boolean };
+    handleDOMEvents?: {
+      beforeinput?: (view: EditorView, event: InputEvent) => boolean;
+      keydown?: (view: EditorView, event: KeyboardEvent) => boolean;
+    };
     transformPastedHTML?: (html: string) => string;
     transformPasted?: (slice: Slice) => Slice;
     clipboardTextParser?: (text: string, position: ResolvedPos) => Slice;

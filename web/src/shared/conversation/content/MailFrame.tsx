@@ -37,6 +37,7 @@ export function MailFrame({ body, isFolded = false, onShown }: MailFrameProps) {
       onLoad={({ currentTarget }) => {
         const shown = showHtml(body, currentTarget);
         setRoot(shown?.root);
+        setHeight(shown?.root.offsetHeight ?? 0);
         onShown?.(shown);
       }}
     />

@@ -22,8 +22,8 @@ export function followingUp(draft: ReplyDraft, { inReplyTo, heading }: OutgoingM
   return responding(draft, inReplyTo, { action: "reply", to, cc: action === "replyAll" ? cc : undefined, subject });
 }
 
-export interface SentContent {
-  author: string;
+interface SentContent {
+  sender: string;
   time: string;
   text: string;
   html?: string | null;
@@ -33,11 +33,13 @@ export interface SentContent {
 /** Puts a sent mail below the draft's content, as a new mail: the server stores only received mail as an original. */
 export function forwarding(draft: ReplyDraft, mail: OutgoingMail, sent: SentContent): Partial<ReplyDraft> {
   const { subject, to } = mail.heading;
-  const fields = { from: sent.author, date: formatDateTime(sent.time), subject, to: to.join(", ") };
+  const fields = { from: sent.sender, date: formatDateTime(sent.time), subject, to: to.join(", ") };
   const lines = (["from", "date", "subject", "to"] as const).map((name) => `${t(name)}: ${fields[name]}`);
   const heading = ["", t("forwardedHeading"), ...lines, ""].join("\n");
   const html = (replyHtml(draft) || htmlOfText(" ")) + htmlOfText(heading) + (sent.html ?? htmlOfText(sent.text));
-  const added = sent.attachments.filter(({ url }) => !draft.attachments.some((each) => each.url === url));
+  const added = sent.attachments.filter(
+    ({ url, redacted }) => !redacted && !draft.attachments.some((each) => each.url === url),
+  );
   return {
     reply: [draft.reply, heading, sent.text].join("\n"),
     attachments: [...draft.attachments, ...added],

@@ -51,7 +51,7 @@ function Content({ received: { conversation: id, details }, text, attachments }:
   const [shown, setShown] = useState<ShownHtml>();
   const [remote, setRemote] = useState<readonly RemotePicture[]>();
   const read = (signal: AbortSignal) => api.get("/conversations/{id}/files/{fileId}/mail", { path, signal });
-  const { ref, body, failure } = useMailBody(fileId, fileId && (hasHtml || showsQuoted) ? read : undefined);
+  const { ref, body, failure } = useMailBody([fileId, text], fileId && (hasHtml || showsQuoted) ? read : undefined);
   const fetching = useAction(async () =>
     setRemote((await api.post("/conversations/{id}/files/{fileId}/mail/remote-pictures", { path })).pictures),
   );
@@ -59,7 +59,7 @@ function Content({ received: { conversation: id, details }, text, attachments }:
   const formatted = isPlain || !body?.html ? undefined : shown;
   const awaitsHtml = !!hasHtml && !!fileId && !body && !failure;
   return (
-    <div ref={ref} className="mail-content">
+    <div ref={ref} className="mail-content" aria-busy={awaitsHtml || (!!body?.html && !shown)}>
       {details.charsetProblem && <Banner tone="warning">{t("charsetProblem")}</Banner>}
       {formatted?.hasRemoteImages && (!remote || remoteFailure) && (
         <p className="mail-remote">

@@ -11,19 +11,23 @@ import { MailFiles } from "./MailFiles";
 import { ResponseButtons } from "./ResponseButtons";
 import { useMailBody } from "./useMailBody";
 
-/** `mail` is absent until the server has fixed the recipients. */
-type SentMailProps = MailProps & { mail?: OutgoingMail };
+interface SentMailProps extends MailProps {
+  /** Absent until the server has fixed the recipients. */
+  mail?: OutgoingMail;
+  /** The mailbox, as a forward names it. */
+  sender?: string;
+}
 
 function readBody(id: string, { number }: OutgoingMail, signal?: AbortSignal) {
   return api.get("/conversations/{id}/sent-mail", { path: { id }, query: { number }, signal });
 }
 
 export function SentMail(props: SentMailProps) {
-  const { conversation, mail } = props;
+  const { conversation, mail, sender = "" } = props;
   const changeFor = async (sent: OutgoingMail, action: Action) => {
     if (action !== "forward") return (draft: ReplyDraft) => followingUp(draft, sent, action);
     const html = sent.isFormatted ? (await readBody(conversation, sent)).html : undefined;
-    return (draft: ReplyDraft) => forwarding(draft, sent, { ...props, html });
+    return (draft: ReplyDraft) => forwarding(draft, sent, { ...props, sender, html });
   };
   const buttons = mail && <ResponseButtons conversation={conversation} changeFor={(each) => changeFor(mail, each)} />;
   return (

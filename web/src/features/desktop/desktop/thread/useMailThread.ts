@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useMemo, useRef, useState, useSyncExternalStore } from "react";
 import type { Message } from "../../../../shared/api/generated";
-import type { Reading } from "../../../../shared/channels";
+import { accountChannel, type Reading } from "../../../../shared/channels";
 import { useLatest } from "../../../../shared/state";
 import { type Work, writableKinds } from "../model/work";
 import { useDesktop } from "../state/context";
@@ -15,12 +15,13 @@ const last =
   (selector: string): Find =>
   (scroller) =>
     [...scroller.querySelectorAll(selector)].at(-1);
+const rangeOf = ({ scrollHeight, clientHeight }: HTMLElement) => scrollHeight - clientHeight;
 const firstOpen: Find = (scroller) => scroller.querySelector("[data-open=true]");
 const newest = last(".message");
 const newestReceived = last('.message:not([data-from="agent"], [data-from="system"])');
 
 /** Returns the first mail that no agent has read or answered, or else the newest one that was received. */
-export function firstToRead(messages: readonly Message[], readThrough: number): number {
+function firstToRead(messages: readonly Message[], readThrough: number): number {
   const answered = messages.filter(({ from }) => from === "agent").at(-1)?.number ?? 0;
   const received = messages.filter(({ from }) => from === "customer");
   const unread = received.find(({ number }) => number > Math.max(readThrough, answered));
@@ -42,15 +43,23 @@ export function useMailThread(work: Work, scroller: RefObject<HTMLElement>) {
   const openFrom = fixed ?? (isMail ? firstToRead(transcript?.messages ?? [], marks?.agent ?? 0) : 0);
   if (isMail && fixed === undefined && transcript?.messages.length && marks) setFixed(openFrom);
 
-  const pinned = useRef<{ find: Find; top?: number } | undefined>({ find: firstOpen });
+  const pinned = useRef<{ find: Find; top?: number; range?: number } | undefined>({ find: firstOpen });
   const [seesNewest, setSeesNewest] = useState(false);
+  const [isSettled, setSettled] = useState(false);
   const update = useLatest(() => {
     const element = scroller.current;
     if (!element) return;
     const { top, bottom } = element.getBoundingClientRect();
     const target = pinned.current?.find(element);
     if (target) element.scrollTop += target.getBoundingClientRect().top - top - gapPixels;
-    if (pinned.current) pinned.current.top = element.scrollTop;
+    if (pinned.current) Object.assign(pinned.current, { top: element.scrollTop, range: rangeOf(element) });
+    // A mail grows when its HTML appears, and may then push the newest one out of view.
+    const isInView = (each: Element) =>
+      each.getBoundingClientRect().bottom > top && each.getBoundingClientRect().top < bottom;
+    setSettled(
+      (!!data.channel || !accountChannel(data.conversation)) &&
+        ![...element.querySelectorAll("[aria-busy=true]")].some(isInView),
+    );
     setSeesNewest((newestReceived(element)?.getBoundingClientRect().top ?? top) < bottom - seenPixels);
   });
   useEffect(() => {
@@ -58,12 +67,15 @@ export function useMailThread(work: Work, scroller: RefObject<HTMLElement>) {
     if (!isMail || !element) return;
     const observer = new ResizeObserver(update);
     for (const each of [element, ...element.children]) observer.observe(each);
+    const changes = new MutationObserver(update);
+    changes.observe(element, { subtree: true, childList: true, attributeFilter: ["aria-busy"] });
     const release = () => {
       pinned.current = undefined;
     };
     element.addEventListener("click", release);
     return () => {
       observer.disconnect();
+      changes.disconnect();
       element.removeEventListener("click", release);
     };
   }, [isMail, scroller, update]);
@@ -85,14 +97,15 @@ export function useMailThread(work: Work, scroller: RefObject<HTMLElement>) {
   return {
     reading,
     isAtEnd: seesNewest,
-    /** False until the first mail to read is known, which a read mark would change. */
-    canMark: fixed !== undefined,
+    /** False until the first mail to read is known, which a read mark would change, and the mails in view have loaded. */
+    canMark: fixed !== undefined && isSettled,
     showReceived: () => show(newestReceived),
     showOwn: () => show(newest),
     onScroll: () => {
-      // A wheel over a mail's frame sends this page no event, so any other position is taken for the agent's.
-      const expected = pinned.current?.top;
-      if (expected !== undefined && scroller.current?.scrollTop !== expected) pinned.current = undefined;
+      // A wheel over a mail's frame sends this page no event, so a move that no change of size explains is the agent's.
+      const [element, expected] = [scroller.current, pinned.current];
+      if (element && rangeOf(element) === expected?.range && element.scrollTop !== expected.top)
+        pinned.current = undefined;
       update();
     },
   };
