@@ -160,14 +160,12 @@ def test_case_data_and_customer_fields_are_masked_and_keep_their_ids(stack, cent
 
 def test_a_flow_that_asks_for_a_card_on_a_channel_still_gets_it(stack, centre):
     card, queue = Card(), centre.queue()
-    question = step("card", "ask", text="Your card?", sensitive=True, saveAs="card", invalid="wrong")
-    check = step(
-        "check", "branch", cases=[{"when": f"card.startsWith('{card.digits[:6]}')", "next": "right"}], next="wrong"
-    )
+    valid = f"answer.startsWith('{card.digits[:6]}')"
+    question = step("card", "ask", text="Your card?", sensitive=True, valid=valid, saveAs="card", invalid="wrong")
     ends = [step("right", "say", text="Paid"), step("wrong", "transfer", queue=queue)]
     with OpenMessaging(centre) as provider:
         customer = provider.new_customer()
-        provider.connect(queue, {"flow": publish_flow(centre, question, check, *ends)}).write(customer, "Hi")
+        provider.connect(queue, {"flow": publish_flow(centre, question, *ends)}).write(customer, "Hi")
         until_equal(lambda: provider.texts(customer), ["Your card?"])
         provider.write(customer, card.digits)
         [id] = centre.conversations(queue, 1)

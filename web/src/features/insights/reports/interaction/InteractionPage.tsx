@@ -1,3 +1,4 @@
+import { useState } from "react";
 import { api, hasStatus, useLoad } from "../../../../shared/api";
 import type { Explanation, InteractionDetail } from "../../../../shared/api/generated";
 import { Facts } from "../../../../shared/conversation";
@@ -44,7 +45,9 @@ export function InteractionPage({ id }: { id: string }) {
       title={start ? formatDateTime(start, timeZone) : id}
       parent={{ label: t("interactions"), to: "/reports/interactions" }}
     >
-      <WhenLoaded result={detail}>{(data) => <Detail detail={data} timeZone={timeZone} onZone={setZone} />}</WhenLoaded>
+      <WhenLoaded result={detail}>
+        {(data) => <Detail detail={data} timeZone={timeZone} onZone={setZone} reload={detail.reload} />}
+      </WhenLoaded>
     </Page>
   );
 }
@@ -53,10 +56,12 @@ function Detail({
   detail,
   timeZone,
   onZone,
+  reload,
 }: {
   detail: InteractionDetail;
   timeZone: string;
   onZone: (zone: string) => void;
+  reload: () => void;
 }) {
   const [chosenTab, setTab] = useQueryParameter("tab");
   const tab = tabs.find(({ id }) => id === chosenTab)?.id ?? "timeline";
@@ -69,6 +74,11 @@ function Detail({
   const calls = phone.data?.calls ?? [];
   const agents = useNames(calls.length > 0 ? dimensions : [], "agent");
   const userName = (id: string) => segments.find(({ agent }) => agent === id)?.agentName ?? agents(id) ?? id;
+  const [reloads, setReloads] = useState(0);
+  const reloadCopies = () => {
+    reload();
+    setReloads((count) => count + 1);
+  };
   const total = (id: string) => {
     const values = interactions.flatMap(({ numbers }) => numbers[id] ?? []);
     return values.length > 0 ? values.reduce((sum, value) => sum + value) : null;
@@ -102,7 +112,13 @@ function Detail({
             <div className="reports-body">
               {tab === "timeline" && <Timeline events={detail.timeline} timeZone={timeZone} />}
               {tab === "transcript" && (
-                <Transcript id={detail.id} hasCalls={calls.length > 0} agentName={userName} timeZone={timeZone} />
+                <Transcript
+                  id={detail.id}
+                  hasCalls={calls.length > 0}
+                  agentName={userName}
+                  timeZone={timeZone}
+                  onRedacted={reloadCopies}
+                />
               )}
               {tab === "receipts" && (
                 <Receipts
@@ -130,7 +146,7 @@ function Detail({
               />
             </Section>
           ))}
-          <ParticipantData id={detail.id} />
+          <ParticipantData key={reloads} id={detail.id} />
           <TimeZoneSelect value={timeZone} onChange={onZone} />
         </div>
       </div>

@@ -14,6 +14,7 @@ interface TranscriptProps {
   hasCalls: boolean;
   agentName: (id: string) => string;
   timeZone: string;
+  onRedacted: () => void;
 }
 
 /** Reads the newest pages of messages, and all spoken ones. */
@@ -28,7 +29,7 @@ async function readMessages(id: string, pages: number, hasCalls: boolean, signal
   return { written: items, spoken: spoken?.items ?? [], nextCursor };
 }
 
-export function Transcript({ id, hasCalls, agentName, timeZone }: TranscriptProps) {
+export function Transcript({ id, hasCalls, agentName, timeZone, onRedacted }: TranscriptProps) {
   const [pages, setPages] = useState(1);
   const messages = useLoad((signal) => readMessages(id, pages, hasCalls, signal), [id, pages, hasCalls], {
     keepPrevious: true,
@@ -43,6 +44,7 @@ export function Transcript({ id, hasCalls, agentName, timeZone }: TranscriptProp
     return <EmptyState icon={chatIcon} title={t(hasCalls ? "notTranscribed" : "noMessages")} />;
   const reload = () => {
     for (const part of [messages, channel, summaries]) part.reload();
+    onRedacted();
   };
   const authorOf = ({ from, agent }: Message | SpokenMessage) => (agent ? agentName(agent) : t(from));
   return (
