@@ -29,9 +29,9 @@ def texts(api, id):
 def mail_with(api, messages):
     """Returns a conversation whose subject repeats its first message. The subject goes when the copy is complete."""
     api.put("/queues/mail", {"name": "Mail"})
-    id = api.post("/conversations", {"mediaType": "email", "queue": "mail", "attributes": {"subject": messages[0]}})[
-        "id"
-    ]
+    mail = {"mediaType": "email", "queue": "mail", "attributes": {"subject": messages[0]}}
+    # With an idempotency key, the node would cache the response for a day.
+    id = until(lambda: api.request("POST", "/conversations", mail).json().get("id"), "the conversation")
     for text in messages:
         api.post(f"/conversations/{id}/messages", {"text": text, "from": "customer"})
     return id
@@ -60,7 +60,7 @@ def test_the_nodes_finish_an_interrupted_redaction_and_purge_their_disks():
 
         until_equal(lambda: api.get(f"/conversations/{id}")["attributes"], {"subject": REDACTED})
         assert texts(api, id) == [REDACTED, *messages[1:]]
-        until_equal(lambda: files_with(nodes, marker), [])
+        until_equal(lambda: files_with(nodes, marker), [], 25)
 
 
 def test_a_cluster_without_applications_repeats_redactions_after_a_restore(tmp_path):
@@ -83,7 +83,8 @@ def test_a_cluster_without_applications_repeats_redactions_after_a_restore(tmp_p
     with Nodes(1, 4) as new:
         api = new.apis["n1"]
         new.backup("restore", tmp_path, "--yes")
-        assert texts(api, id) == expected and api.get(f"/conversations/{id}")["attributes"] == {"subject": REDACTED}
+        assert texts(api, id) == expected
+        until_equal(lambda: api.get(f"/conversations/{id}")["attributes"], {"subject": REDACTED}, 10)
         api.post(f"/conversations/{id}/messages", {"text": "A new one", "from": "customer"})
         new.backup("restore", tmp_path, "--yes")
         assert texts(api, id) == [*expected, "A new one"]

@@ -26,7 +26,7 @@ def test_an_upgraded_cluster_masks_only_after_it_opts_in():
     with ReleaseNodes(stored=True) as nodes:
         admin = nodes.api()
         refused(admin.request("PUT", "/organization", {"cardNumbers": "mask"}), 422)
-        assert "version floor" in admin.request("POST", "/conversations/c-1/redactions", {"message": 1}).text
+        refused(admin.request("POST", "/conversations/c-1/redactions", {"message": 1}), 422, "version-floor-too-low")
         nodes.control("version-floor", "raise", "--yes")
         until_equal(nodes.formats, {25})
         assert admin.get("/card-masking") == {"enabled": False} and stored(admin, card.text) == card.text
