@@ -47,14 +47,13 @@ def files_with(nodes, marker):
 
 def test_the_nodes_finish_an_interrupted_redaction_and_purge_their_disks():
     marker = new_marker()
-    messages = [marker, *(f"{number} " + "x" * 30_000 for number in range(450))]
+    messages = [marker, *(f"{number} " + "x" * 30_000 for number in range(200))]
     with Nodes(1, 2) as nodes, ThreadPoolExecutor() as pool:
         api = nodes.apis["n1"]
         id = mail_with(api, messages)
         assert files_with(nodes, marker)
         pool.submit(api.request, "POST", f"/conversations/{id}/redactions", {"message": 1})
-        while not api.get(f"/conversations/{id}/redactions")["items"]:
-            pass
+        until(lambda: api.get(f"/conversations/{id}/redactions")["items"], "the redaction to begin")
         nodes.kill("n1")
         nodes.start("n1")
 

@@ -10,7 +10,7 @@ from support.fixtures import own_stack
 from support.instance import Instance
 from support.postgres import Postgres
 from support.released import ReleaseNodes
-from support.waiting import until_equal
+from support.waiting import until, until_equal
 
 stack = own_stack()
 
@@ -25,9 +25,11 @@ def test_an_upgraded_cluster_masks_only_after_it_opts_in():
     card = Card()
     with ReleaseNodes(stored=True) as nodes:
         admin = nodes.api()
+        assert admin.get("/card-masking") == {"enabled": False}
         refused(admin.request("PUT", "/organization", {"cardNumbers": "mask"}), 422)
         refused(admin.request("POST", "/conversations/c-1/redactions", {"message": 1}), 422, "version-floor-too-low")
-        nodes.control("version-floor", "raise", "--yes")
+        until(lambda: admin.get("/cluster/version-floor")["highestPossible"] >= 3, "all nodes to announce")
+        nodes.control("version-floor", "raise", "3", "--yes")
         until_equal(nodes.formats, {25})
         assert admin.get("/card-masking") == {"enabled": False} and stored(admin, card.text) == card.text
 

@@ -232,13 +232,15 @@ def test_a_permitted_agent_redacts_and_the_desktop_and_the_widget_follow(centre,
     refused(stranger.api.request("POST", f"/conversations/{id}/redactions", {"message": 1}), 404)
 
 
-def test_a_supervisor_redacts_in_an_ended_conversation(centre, people, supervisor):
+@pytest.mark.parametrize("screen", ["/reports/interactions/{}?tab=transcript", "/conversations/{}"])
+def test_a_supervisor_redacts_in_an_ended_conversation(centre, people, supervisor, screen):
     chat = centre.chat("My password is hunter2")
     chat.agent.api.post(f"{chat.path}/end")
     until(lambda: supervisor.api.request("GET", f"/reports/interactions/{chat.id}").is_success, "the report")
-    page = people.signed_in(supervisor, f"/reports/interactions/{chat.id}?tab=transcript")
+    page = people.signed_in(supervisor, screen.format(chat.id))
     page.locator(".message").hover()
-    page.get_by_role("button", name="Redact").click()
+    assert_accessible(page)
+    page.get_by_role("button", name="Redact…").click()
     page.get_by_role("dialog").get_by_role("button", name="Redact").click()
     expect(page.locator(".message-text")).to_have_text([REDACTED])
-    expect(page.get_by_role("button", name="Redact").or_(page.get_by_text("hunter2"))).to_have_count(0)
+    expect(page.get_by_role("button", name="Redact…").or_(page.get_by_text("hunter2"))).to_have_count(0)

@@ -1,7 +1,7 @@
 import lockIcon from "icons/lock.svg";
 import type { ReactNode } from "react";
 import { hasStatus, useSession } from "../api";
-import type { Message } from "../api/generated";
+import type { Message, Note } from "../api/generated";
 import { TranscriptMessage } from "../channels";
 import {
   Bubble,
@@ -10,6 +10,7 @@ import {
   NoteForm,
   type PlacedSummary,
   placeSummaries,
+  RedactButton,
   SummaryCard,
 } from "../conversation";
 import { formatDate, textFields } from "../text";
@@ -29,7 +30,7 @@ export function RecordBody({ record, withNoteForm }: { record: LoadedRecord; wit
       {(data) => (
         <>
           <StaleBanner result={record} />
-          <Transcript data={data}>
+          <Transcript data={data} reload={record.reload}>
             {data.hasOlder && (
               <Button size="small" busy={record.loading} onClick={record.showOlder}>
                 {t("showEarlier")}
@@ -47,7 +48,7 @@ export function RecordBody({ record, withNoteForm }: { record: LoadedRecord; wit
   );
 }
 
-function Transcript({ data, children }: { data: RecordData; children: ReactNode }) {
+function Transcript({ data, reload, children }: { data: RecordData; reload: () => void; children: ReactNode }) {
   const { item, worktype } = data;
   const entries = entriesOf(data);
   return (
@@ -62,7 +63,7 @@ function Transcript({ data, children }: { data: RecordData; children: ReactNode 
         return (
           <div key={entry.key}>
             {(!previous || formatDate(previous.time) !== day) && <p className="record-day">{day}</p>}
-            <EntryView entry={entry} data={data} />
+            <EntryView entry={entry} data={data} reload={reload} />
           </div>
         );
       })}
@@ -72,7 +73,7 @@ function Transcript({ data, children }: { data: RecordData; children: ReactNode 
 
 type Entry = { key: string; time: number } & (
   | { message: Message }
-  | { note: Pick<BubbleProps, "from" | "author" | "text" | "mentions" | "footer"> }
+  | { note: Pick<BubbleProps, "from" | "author" | "text" | "mentions" | "footer">; stored?: Note }
   | { placed: PlacedSummary }
 );
 
@@ -86,10 +87,11 @@ function entriesOf(data: RecordData): Entry[] {
     (message): Entry => ({ key: `m${message.number}`, time: Date.parse(message.time), message }),
   );
   const notes = data.notes.map(
-    ({ id, kind, author, time, text, mentions }): Entry => ({
-      key: `n${id}`,
-      time: Date.parse(time),
-      note: { from: kind, author: author.name, text, mentions },
+    (stored): Entry => ({
+      key: `n${stored.id}`,
+      time: Date.parse(stored.time),
+      note: { from: stored.kind, author: stored.author.name, text: stored.text, mentions: stored.mentions },
+      stored,
     }),
   );
   const wrapUps = segments.flatMap(({ id, agent, notes: text, endedAt }): Entry[] => {
@@ -106,9 +108,18 @@ function entriesOf(data: RecordData): Entry[] {
     .sort((a, b) => a.time - b.time);
 }
 
-function EntryView({ entry, data }: { entry: Entry; data: RecordData }) {
+function EntryView({ entry, data, reload }: { entry: Entry; data: RecordData; reload: () => void }) {
+  const { user, clusterRoles } = useSession();
   if ("placed" in entry) return <SummaryCard entry={entry.placed} agentName={(id) => agentName(data, id)} />;
-  if ("note" in entry) return <Bubble {...entry.note} time={entry.time} isGrouped={false} />;
+  const { id, segments } = data.conversation;
+  // Agents redact only in their own conversations.
+  const mayRedact = clusterRoles.some((role) => role !== "agent") || segments.some(({ agent }) => agent === user.id);
+  const target =
+    "note" in entry
+      ? { note: entry.stored }
+      : { message: entry.message, isSpoken: data.spoken?.includes(entry.message) };
+  const actions = mayRedact && <RedactButton conversation={id} {...target} onDone={reload} />;
+  if ("note" in entry) return <Bubble {...entry.note} time={entry.time} isGrouped={false} actions={actions} />;
   const { from, agent, delivery } = entry.message;
   const sender = agent ? agentName(data, agent) : t("automatic");
   return (
@@ -118,6 +129,7 @@ function EntryView({ entry, data }: { entry: Entry; data: RecordData }) {
       message={entry.message}
       messages={data.messages}
       author={from === "customer" ? titleOfRecord(data) : sender}
+      actions={actions}
       footer={delivery?.state === "failed" && <DeliveryStatus {...delivery} />}
     />
   );

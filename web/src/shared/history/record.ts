@@ -20,6 +20,8 @@ export interface RecordData {
   names: ConversationNames;
   /** Oldest first, including what was said in a call. */
   messages: readonly Message[];
+  /** Those of `messages` that are lines of a call. */
+  spoken?: readonly Message[];
   hasOlder: boolean;
   notes: readonly Note[];
   summaries?: ConversationSummaries;

@@ -49,6 +49,7 @@ async function readRecord(id: string, pages: number, signal: AbortSignal): Promi
     conversation,
     names,
     messages: [...written.items.reverse(), ...(spoken ?? [])],
+    spoken,
     hasOlder: !!written.nextCursor,
     notes: notes?.items ?? [],
     summaries,

@@ -11,4 +11,4 @@ export const t = defineTexts({
   confirm: "Redact",
   done: "Redacted",
   file: "Redacted file",
-});
+} as const);

@@ -23,4 +23,8 @@ export const descriptions: Record<string, { label: string; hint: string }> = {
     label: "Edit customers",
     hint: "Create and edit the customer of a conversation, add notes about them, and correct a wrong link.",
   },
+  "messages.redact": {
+    label: "Redact messages",
+    hint: "Remove a message, a note or a file from their own conversations for good.",
+  },
 };

@@ -3,6 +3,7 @@ import { api, useLoad } from "../../../../shared/api";
 import { Link } from "../../../../shared/router";
 import { ConfirmDialog, Page, Section, Switch, toast, toastError, WhenLoaded } from "../../../../shared/ui";
 import { t } from "./texts";
+import "./SensitiveTextPage.css";
 
 /** The switch for card masking, and the ways to redaction and virus scanning. */
 export function SensitiveTextPage() {
@@ -16,7 +17,7 @@ export function SensitiveTextPage() {
   };
   return (
     <Page title={t("title")}>
-      <div className="stack">
+      <div className="admin-sensitive stack">
         <Section title={t("cards")} description={t("cardsHint")}>
           <WhenLoaded result={masking}>
             {({ enabled }) => (
@@ -32,7 +33,7 @@ export function SensitiveTextPage() {
         </Section>
         <Section title={t("redaction")} description={t("redactionHint")}>
           <p className="row">
-            <Link to="/admin/roles">{t("roles")}</Link>·
+            <Link to="/admin/agent-permissions">{t("roles")}</Link>·
             <Link to="/admin/audit?source=cluster&kind=redaction">{t("audit")}</Link>
           </p>
         </Section>

@@ -56,7 +56,7 @@ export function Transcript({ conversation, names }: { conversation: Conversation
         <Bubble key={`note-${entry.id}`} from={entry.kind} author={entry.author.name} actions={actions} {...shared} />
       );
     }
-    const isCall = spoken.data?.includes(entry);
+    const isCall = spoken.data?.some((line) => line === entry);
     const { number, from, agent, delivery } = entry;
     const sender = agent ? agentName(agent) : t("automatic");
     return (
