@@ -98,7 +98,7 @@ package struct QueryLog: PersonalData {
         guard let time = redactions.lastTextChange else { return }
         try await transaction.query(
             """
-            UPDATE knowledge_queries SET text = NULL, key = NULL
+            UPDATE knowledge_queries SET cause = NULL, text = NULL, key = NULL
             WHERE conversation = \(conversation) AND started_at <= \(time + Redactions.settlingTime)
             """)
     }

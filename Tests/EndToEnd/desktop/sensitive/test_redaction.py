@@ -242,5 +242,5 @@ def test_a_supervisor_redacts_in_an_ended_conversation(centre, people, superviso
     assert_accessible(page)
     page.get_by_role("button", name="Redact…").click()
     page.get_by_role("dialog").get_by_role("button", name="Redact").click()
-    expect(page.locator(".message-text")).to_have_text([REDACTED])
+    expect(page.locator(".message-bubble")).to_have_text([REDACTED])
     expect(page.get_by_role("button", name="Redact…").or_(page.get_by_text("hunter2"))).to_have_count(0)
