@@ -47,7 +47,8 @@ class Regular:
 
     def contact(self, queue: str, *texts: str, media: str = "chat", **fields: Json) -> str:
         """Starts a conversation with a verified link, and returns its id."""
-        body = {"mediaType": media, "queue": queue, "customer": {"email": self.email}, **fields}
+        contact = {"phone": self.phone} if media == "voice" else {"email": self.email}
+        body = {"mediaType": media, "queue": queue, "customer": contact, **fields}
         conversation = str(self.centre.admin.post("/conversations", body)["id"])
         for text in texts:
             self.centre.admin.post(f"/conversations/{conversation}/messages", {"from": "customer", "text": text})

@@ -92,7 +92,7 @@ enum CustomerCardRoutes {
             guard holders.contains(where: { !own.contains($0.id) }) else { continue }
             throw Problem.invalid(
                 "/\(CustomerBody.list(of: identifier.kind))",
-                "\(identifier.value) belongs to another customer. Link that customer instead")
+                "has \(identifier.value), which belongs to another customer. Link that customer instead")
         }
     }
 }
