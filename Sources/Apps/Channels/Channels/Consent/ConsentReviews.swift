@@ -47,7 +47,7 @@ package struct ConsentReviews: Sendable {
     ) async throws {
         // A flow may conceal a card number or a PIN in the transcript, so this copy must not have it.
         let text = [message.subject, message.text].compactMap(\.self).joined(separator: "\n").storable(Self.textLimit)
-            .replacing(/\d(?:[ -]?\d){2,}/, with: "…")
+            .replacing(/(?:•••• )?\d(?:[ -]?\d){2,}/, with: "…")
         try await database.query(
             """
             INSERT INTO consent_reviews (channel, address, text, includes_calls, incoming, division, time)

@@ -10,7 +10,7 @@ package enum Masking {
         let ofFormats: [Range<Int>] = formats.flatMap { TextFormat($0).matches(in: characters).map(\.range) }
         let groups = digitGroups(in: characters)
         let ranges =
-            ofFormats + socialSecurityNumbers(groups, characters)
+            ofFormats + socialSecurityNumbers(groups, characters) + lastFours(groups, characters)
             + paymentDetails(in: text, beside: .init(after: earlier))
         return ranges.isEmpty ? text : hiding(ranges, in: characters)
     }
@@ -51,6 +51,16 @@ package enum Masking {
             }
         }
         return groups
+    }
+
+    /// The cards that ``CardMask`` has masked. Models and reports do not get their last digits either.
+    private static func lastFours(_ groups: [[Range<Int>]], _ text: [Character]) -> [Range<Int>] {
+        let prefix = Array("•••• ")
+        return groups.compactMap(\.first).compactMap { run in
+            let before = text[..<run.lowerBound].suffix(prefix.count + 1)
+            let isMasked = before.suffix(prefix.count).elementsEqual(prefix) && before.count { $0 == "•" } == 4
+            return isMasked && run.count == 4 ? run.lowerBound - prefix.count..<run.upperBound : nil
+        }
     }
 
     /// Nine digits without separators count only in a text that names them.
