@@ -1,6 +1,7 @@
 import "./history.css";
 
 export { DesktopLink } from "./DesktopLink";
+export { OriginButton } from "./OriginButton";
 export { recordPath, recordsPath } from "./paths";
 export { RecordBody } from "./RecordBody";
 export { RecordDialog } from "./RecordDialog";

@@ -13,6 +13,7 @@ export const t = defineTexts({
   noAccessHint:
     "It is in another division, was deleted, or has not been shared with you. A colleague can mention you in a note.",
   notePlaceholder: "Add an internal note",
+  readOrigin: "Read the conversation",
   openPage: "Open as a page",
   openInDesktop: "Open in the desktop",
   unverified: "Unverified",

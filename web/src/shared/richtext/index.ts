@@ -1,4 +1,4 @@
-export { htmlOfText } from "./markup";
+export { htmlOfChatMarkup, htmlOfText } from "./markup";
 export { RichTextEditor } from "./RichTextEditor";
 export { SignatureEditor } from "./SignatureEditor";
 export type { EditorHandle, EditorProps, PictureStore, RichText } from "./types";

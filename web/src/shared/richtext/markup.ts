@@ -1,5 +1,7 @@
 // The editor's HTML has a `div` for each line, as in most mail programs. This file needs no editor library.
 
+import { type MarkupNode, parseChatMarkup } from "../text/chatMarkup";
+
 const entities: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
 
 export function escaped(text: string): string {
@@ -20,6 +22,23 @@ export function lineMarkup(content: string): string {
 export function htmlOfText(text: string): string {
   const lines = text === "" ? [] : text.split(/\r\n?|\n/);
   return lines.map((line) => lineMarkup(spaced(line))).join("");
+}
+
+/** Returns the HTML of a text with chat markup, such as a standard response. */
+export function htmlOfChatMarkup(text: string): string {
+  const html = (node: MarkupNode): string => {
+    if (typeof node === "string") return spaced(node);
+    const address = node.href ? ` href="${escaped(node.href)}"` : "";
+    return `<${node.tag}${address}>${node.children.map(html).join("")}</${node.tag}>`;
+  };
+  const blocks: { isList: boolean; html: string }[] = [];
+  for (const node of parseChatMarkup(text.replace(/\r\n?/g, "\n"))) {
+    const isList = typeof node !== "string" && (node.tag === "ul" || node.tag === "ol");
+    const last = blocks.at(-1);
+    if (last && !last.isList && !isList && node !== "\n") last.html += html(node);
+    else blocks.push({ isList, html: node === "\n" ? "" : html(node) });
+  }
+  return blocks.map((block) => (block.isList ? block.html : lineMarkup(block.html))).join("");
 }
 
 /** Returns the address for what a user has entered as a link, or nothing if it could run or is no address. */

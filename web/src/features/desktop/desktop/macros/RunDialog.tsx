@@ -78,15 +78,14 @@ interface StepRowProps {
 }
 
 function StepRow({ run: { startedAt, current }, index, step, isPublic, obstacle, onChange }: StepRowProps) {
-  const { type, isChosen, isDone, key } = step;
-  const name = type === "snooze" ? formatDateTime(snoozeEnd(step)) : (step.name ?? "");
+  const { isChosen, isDone, key } = step;
   const isLocked = isDone || current !== undefined;
   const problem = isPending(step) ? (obstacle ?? step.failure) : undefined;
   return (
     <li>
       <div className="row">
         <Checkbox
-          label={t(type === "reply" && isPublic ? "step.publicReply" : `step.${type}`, { name })}
+          label={titleOf(step, isPublic)}
           checked={isChosen}
           disabled={isLocked}
           onChange={(isChosen) => onChange({ isChosen })}
@@ -110,6 +109,13 @@ function StepRow({ run: { startedAt, current }, index, step, isPublic, obstacle,
       )}
     </li>
   );
+}
+
+function titleOf(step: Step, isPublic: boolean): string {
+  const { type, name = "" } = step;
+  if (type === "reply") return t(isPublic ? "step.publicReply" : "step.reply");
+  if (type === "insert" || type === "note" || type === "end") return t(`step.${type}`);
+  return t(`step.${type}`, { name: type === "snooze" ? formatDateTime(snoozeEnd(step)) : name });
 }
 
 function StepState({ step: { isDone, isChosen, failure }, isCurrent }: { step: Step; isCurrent: boolean }) {

@@ -1,9 +1,12 @@
 import { ApiError, api, serverNow } from "../../../../shared/api";
-import { accountChannel } from "../../../../shared/channels";
+import { accountChannel, replyHtml, withHtml } from "../../../../shared/channels";
+import { htmlOfChatMarkup } from "../../../../shared/richtext";
+import { withoutChatMarkup } from "../../../../shared/text/chatMarkup";
 import { channelRefusal, planReply } from "../channel/replying";
 import { commandsFor } from "../conversation/commands";
 import { emptyDraft } from "../model/composing";
 import { isWritten } from "../model/conversationData";
+import { joinLines } from "../model/unsent";
 import { allowedActions, type Work, writableKinds } from "../model/work";
 import type { Desktop } from "../state/Desktop";
 import { isPending, leaves, type Step, textObstacle } from "./steps";
@@ -55,7 +58,7 @@ export async function perform(desktop: Desktop, work: Work, step: Step, key: str
     case "note":
       return send(desktop, work, type, step.text?.trim() ?? "", key);
     case "insert":
-      return desktop.drafts.append(work.id, "reply", step.text ?? "");
+      return insert(desktop, work, step.text ?? "");
     case "addLabels":
       return api.post("/conversations/{id}/labels", { path, body: { add: labels ?? [] } });
     case "removeLabels":
@@ -74,11 +77,22 @@ export async function perform(desktop: Desktop, work: Work, step: Step, key: str
   }
 }
 
+const isMail = ({ data }: Work) => data.channel?.account.mediaType === "email";
+
+/** Adds a text below the draft. In a mail, its markup becomes formatting, as that of a standard response does. */
+function insert({ drafts }: Desktop, work: Work, text: string): void {
+  const draft = drafts.of(work.id).get();
+  const reply = joinLines(draft.reply, isMail(work) ? withoutChatMarkup(text) : text);
+  const options = isMail(work) ? withHtml(draft.options, replyHtml(draft) + htmlOfChatMarkup(text)) : draft.options;
+  drafts.update(work.id, { kind: "reply", reply, options });
+}
+
 /** Sends a text through the outbox, in order with the agent's own, and without touching the draft. */
 async function send(desktop: Desktop, work: Work, kind: "reply" | "note", text: string, key: string): Promise<void> {
   const { outbox } = desktop;
   const find = () => outbox.of(work.id).find((entry) => entry.key === key);
-  const options = kind === "reply" ? replyPlan(desktop, work)?.options : undefined;
+  const plain = kind === "reply" ? replyPlan(desktop, work)?.options : undefined;
+  const options = plain && isMail(work) ? withHtml(plain, htmlOfChatMarkup(text)) : plain;
   outbox.add({ conversation: work.id, kind, text, attachments: [], options }, key);
   const earlier = find();
   if (earlier?.state === "stalled") outbox.retry(earlier);

@@ -45,7 +45,7 @@ function TaskForm({ work: { id, data }, isOpen, onCreated, onClose }: TaskFormPr
   const [isMine, setMine] = useState(false);
   if (!isOpen) return null;
   const create = async () => {
-    const item = await form.create({ ...form.read(), conversation: id, owner: isMine ? me : undefined });
+    const item = await form.create({ ...form.read(), conversation: id, routing: isMine ? { direct: me } : undefined });
     toast(t("taskCreated", { name: item.name }));
     lastCreated.set({ conversation: id, item: item.id });
     onClose();

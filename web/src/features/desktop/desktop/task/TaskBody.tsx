@@ -2,6 +2,7 @@ import caseIcon from "icons/card-text.svg";
 import historyIcon from "icons/clock-history.svg";
 import noteIcon from "icons/lock.svg";
 import { useEffect, useRef, useState } from "react";
+import { OriginButton } from "../../../../shared/history";
 import { Badge, Tabs, useCommands } from "../../../../shared/ui";
 import {
   CaptureTrail,
@@ -79,6 +80,7 @@ export function TaskBody({ work, ...props }: ItemProps & { work: Work }) {
               <>
                 <Summary {...props} onComplete={complete} />
                 <Description item={props.item} />
+                <OriginButton item={props.item} />
                 <CaseForm {...props} />
                 {props.item.source && <CaptureTrail item={props.item.id} />}
                 <Links {...props} />

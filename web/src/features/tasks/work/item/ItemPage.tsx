@@ -3,6 +3,7 @@ import { useState } from "react";
 import { api, hasStatus, usePolled, useSession } from "../../../../shared/api";
 import type { WorkItem } from "../../../../shared/api/generated";
 import { type Fact, Facts } from "../../../../shared/conversation";
+import { OriginButton } from "../../../../shared/history";
 import { Link } from "../../../../shared/router";
 import { textFields } from "../../../../shared/text";
 import { Banner, EmptyState, LinkButton, Page, WhenLoaded } from "../../../../shared/ui";
@@ -84,6 +85,7 @@ export function ItemPage({ id, origin }: { id: string; origin: string }) {
             <div className="stack">
               <Summary {...props} onComplete={complete} />
               <Description item={item} />
+              <OriginButton item={item} />
               <CaseForm {...props} />
               {props.item.source && <CaptureTrail item={props.item.id} />}
               <Links {...props} />
