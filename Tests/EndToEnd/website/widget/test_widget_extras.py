@@ -63,6 +63,8 @@ def test_a_rating_reaches_the_agent_and_the_reports(centre, people):
         return centre.admin.request("GET", f"/reports/interactions/{chat.id}").text
 
     until(lambda: "The visitor rated Ann Lee 4 of 5" in timeline(), "the rating in the timeline")
+    chat.desktop.page.goto(f"/conversations/{chat.id}")
+    expect(chat.desktop.page.get_by_role("definition").filter(has_text="Quick, <b>kind</b>")).to_be_visible()
     chat.widget.page.reload()
     expect(chat.widget.rating).to_have_text("Thank you for your feedback.", use_inner_text=True)
     chat.widget.new_chat_button.click()

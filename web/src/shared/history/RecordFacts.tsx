@@ -6,7 +6,7 @@ import { t } from "./texts";
 
 /** Who took part in a conversation, when, and how it ended. */
 export function RecordFacts({ data }: { data: RecordData }) {
-  const { conversation, names } = data;
+  const { conversation, names, rating } = data;
   const { queue, createdAt, endedAt, customerUnverified } = conversation;
   const customer = (
     <>
@@ -24,6 +24,8 @@ export function RecordFacts({ data }: { data: RecordData }) {
         [t("started"), formatDateTime(createdAt)],
         [t("ended"), endedAt && formatDateTime(endedAt)],
         [t("outcome"), outcomeOf(conversation, names)],
+        [t("rating"), rating && t("score", { score: rating.score })],
+        [t("ratingComment"), rating?.comment],
       ]}
     />
   );

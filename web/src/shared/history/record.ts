@@ -1,4 +1,5 @@
 import type {
+  ChatRating,
   Conversation,
   ConversationChannel,
   ConversationNames,
@@ -16,6 +17,8 @@ import { t } from "./texts";
 
 /** A conversation or work item, as someone who does not work on it reads it. */
 export interface RecordData {
+  /** The newest that a web visitor gave. */
+  rating?: ChatRating;
   conversation: Conversation;
   names: ConversationNames;
   /** Oldest first, including what was said in a call. */

@@ -2,6 +2,7 @@ import { useState } from "react";
 import { api, hasStatus, type Loaded, readPages, useLoad } from "../api";
 import { accountChannel } from "../channels";
 import { isSpoken, readSpoken } from "../conversation";
+import { textFields } from "../text";
 import { readWorktype } from "../workitem";
 import type { RecordData } from "./record";
 
@@ -39,11 +40,13 @@ async function readRecord(id: string, pages: number, signal: AbortSignal): Promi
     ifAllowed(api.get("/conversations/{id}/notes", about)),
     ifAllowed(api.get("/conversations/{id}/summaries", about)),
   ]);
-  const [customer, channel, spoken, item] = await Promise.all([
+  const isFromWeb = textFields(conversation.attributes).get("channel") === "web";
+  const [customer, channel, spoken, item, visitor] = await Promise.all([
     conversation.customerId ? ifAllowed(api.get("/conversations/{id}/customer", about)) : undefined,
     accountChannel(conversation) ? ifAllowed(api.get("/conversations/{id}/channel", about)) : undefined,
     isSpoken(conversation.mediaType) ? ifAllowed(readSpoken(id)) : undefined,
     conversation.mediaType === "workitem" ? api.get("/workitems/{id}", about) : undefined,
+    isFromWeb ? ifAllowed(api.get("/conversations/{id}/visitor", about)) : undefined,
   ]);
   return {
     conversation,
@@ -56,6 +59,7 @@ async function readRecord(id: string, pages: number, signal: AbortSignal): Promi
     customer,
     channel,
     item,
+    rating: visitor?.ratings.at(-1),
     worktype: await readWorktype(item?.worktype),
   };
 }
