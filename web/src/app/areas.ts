@@ -9,6 +9,7 @@ import { alertsArea } from "../features/core/alerts";
 import { customersArea } from "../features/desktop/customers";
 import { desktopArea } from "../features/desktop/desktop";
 import { recordsArea } from "../features/desktop/records";
+import { searchArea } from "../features/desktop/search";
 import { journeysArea } from "../features/insights/journeys";
 import { reportsArea } from "../features/insights/reports";
 import { liveArea } from "../features/insights/supervision";
@@ -25,6 +26,7 @@ import type { Area } from "../shared/shell";
 export const areas: readonly Area[] = [
   desktopArea,
   liveArea,
+  searchArea,
   mailReviewArea,
   tasksArea,
   filteredMailArea,

@@ -48,7 +48,7 @@ def test_users_see_only_the_areas_that_their_roles_allow(centre, people):
     page = people.signed_in(centre.agent("Ann Lee"), "/admin/users", viewport=PHONE)
     expect(page.get_by_role("heading", name="You do not have access to this page")).to_be_visible()
     expect(page.get_by_role("navigation", name="Main").get_by_role("link")).to_have_text(
-        ["Desktop", "Tasks", "Reports", "Quality", "Activity", "Colleagues", "Team", "Alerts"]
+        ["Desktop", "Search", "Tasks", "Reports", "Quality", "Activity", "Colleagues", "Team", "Alerts"]
     )
     assert_accessible(page)
 
@@ -103,7 +103,8 @@ def test_the_components_work_by_keyboard_and_pass_axe_in_both_themes(centre, peo
     for theme in ("dark", "light"):
         page.keyboard.press("Control+k")
         page.keyboard.type(f"theme {theme}")
-        expect(page.get_by_role("dialog").get_by_role("option")).to_have_count(1)
+        options = page.get_by_role("dialog").get_by_role("option")
+        expect(options.filter(has_not_text="Search conversations for")).to_have_count(1)
         page.keyboard.press("Enter")
         page.goto("/gallery")
         expect(page.locator("html")).to_have_css("color-scheme", theme)

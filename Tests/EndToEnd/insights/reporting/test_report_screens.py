@@ -109,7 +109,7 @@ def test_an_agent_sees_and_saves_only_their_own_performance(people, chat):
     button(page, "Reports").click()
     expect(link(page, "Queue performance")).to_have_count(0)
     link(page, "Interactions").click()
-    expect(column(page, 2)).to_have_text([chat.id])
+    expect(column(page, 11)).to_have_text([chat.id])
 
     button(page, "Save view").click()
     page.get_by_label("Name").fill("My week")
@@ -189,7 +189,7 @@ def test_every_view_has_details_filters_zones_and_pages(stack, centre, people):
     rows = supervisor.api.post("/reports/query", {"view": "interactions", **period})["rows"]
     for name, start in [("Next", 100), ("Previous", 0)]:
         button(page, name).click()
-        expect(column(page, 2)).to_have_text([row["key"]["conversation"] for row in rows[start : start + 100]])
+        expect(column(page, 11)).to_have_text([row["key"]["conversation"] for row in rows[start : start + 100]])
     for view, name in [("Agent", "Ann Lee"), ("Skill", centre.division), ("Wrap-up", "Sold"), ("Queue", "A")]:
         link(page, f"{view} performance").click()
         link(page, name).click()

@@ -1,8 +1,8 @@
 import defaultIcon from "icons/arrow-right-short.svg";
-import { useEffect, useState } from "react";
+import { useEffect } from "react";
 import { flushSync } from "react-dom";
 import { Store, useStore } from "../state";
-import { commands, runShortcut, searchCommands } from "./commands";
+import { commands, paletteQuery, runShortcut, searchCommands } from "./commands";
 import { Modal } from "./Dialog";
 import { Icon } from "./Icon";
 import { KeyHint } from "./KeyHint";
@@ -43,7 +43,8 @@ export function CommandPalette() {
 }
 
 function OpenPalette() {
-  const [query, setQuery] = useState("");
+  const query = useStore(paletteQuery);
+  useEffect(() => () => paletteQuery.set(""), []);
   const items = searchCommands(useStore(commands), query).map((command) => ({
     ...command,
     leading: <Icon icon={command.icon ?? defaultIcon} />,
@@ -54,7 +55,7 @@ function OpenPalette() {
       <PickList
         label={t("searchCommands")}
         query={query}
-        onQueryChange={setQuery}
+        onQueryChange={(text) => paletteQuery.set(text)}
         items={items}
         onPick={(command) => {
           // Close first, so that the command can move the focus.

@@ -14,6 +14,8 @@ interface PeriodPickerProps {
   value: string;
   onChange: (period: string) => void;
   timeZone?: string;
+  /** Shown while no period is chosen. */
+  placeholder?: string;
 }
 
 export function describePeriod(period: string, timeZone = defaultTimeZone()): string {
@@ -29,8 +31,8 @@ export function describePeriod(period: string, timeZone = defaultTimeZone()): st
   );
 }
 
-export function PeriodPicker({ value, onChange, timeZone = defaultTimeZone() }: PeriodPickerProps) {
-  const period = describePeriod(value, timeZone);
+export function PeriodPicker({ value, onChange, placeholder, timeZone = defaultTimeZone() }: PeriodPickerProps) {
+  const period = (!value && placeholder) || describePeriod(value, timeZone);
   return (
     <Popover
       label={t("period")}
@@ -54,7 +56,7 @@ export function PeriodPicker({ value, onChange, timeZone = defaultTimeZone() }: 
   );
 }
 
-function Choices({ value, onChange, timeZone }: Required<PeriodPickerProps>) {
+function Choices({ value, onChange, timeZone }: Required<Omit<PeriodPickerProps, "placeholder">>) {
   const { values, bind } = useFields(() => {
     const range = resolvePeriod(value, serverNow(), timeZone);
     if (!range) return { first: "", last: "" };

@@ -12,6 +12,10 @@ export interface Command {
   shortcut?: string;
   /** Further words that find the command. */
   keywords?: string;
+  /** A second line in the palette. */
+  description?: string;
+  /** Marks a result of a search for `paletteQuery`. The palette lists these after the commands, whatever their label. */
+  isResult?: boolean;
   /** The palette lists higher priorities first. The default is 0; commands that are always there use less. */
   priority?: number;
   /** Also lists the command in this group of the open conversation's More menu. */
@@ -25,6 +29,9 @@ export interface Command {
 const sources = new Map<string, readonly Command[]>();
 
 export const commands = new Store<readonly Command[]>([]);
+
+/** The text in the palette, which is empty while the palette is closed. */
+export const paletteQuery = new Store("");
 
 function publish(): void {
   commands.set([...sources.values()].flat());
@@ -60,11 +67,12 @@ export function searchCommands(all: readonly Command[], query: string): Command[
   const words = query.toLowerCase().split(/\s+/).filter(Boolean);
   const rank = ({ label }: Command) => (label.toLowerCase().startsWith(words[0] ?? "") ? 0 : 1);
   const found = all
-    .filter(({ label, group, keywords = "" }) => {
+    .filter(({ label, group, keywords = "", isResult }) => {
       const text = `${label} ${group} ${keywords}`.toLowerCase();
-      return words.every((word) => text.includes(word));
+      return !isResult && words.every((word) => text.includes(word));
     })
     .sort((a, b) => rank(a) - rank(b) || (b.priority ?? 0) - (a.priority ?? 0));
   const groups = [...new Set(found.map((command) => command.group))];
-  return groups.flatMap((group) => found.filter((command) => command.group === group));
+  const results = all.filter((command) => command.isResult);
+  return [...groups.flatMap((group) => found.filter((command) => command.group === group)), ...results];
 }

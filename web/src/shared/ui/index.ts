@@ -13,7 +13,7 @@ export { LineChart } from "./charts/LineChart";
 export { PieChart, type Slice } from "./charts/PieChart";
 export { type ChartProps, chartColorCount, type Series, type Unit, unitFormats } from "./charts/series";
 export { copyContent } from "./clipboard";
-export { type Command, commands, useCommands } from "./commands";
+export { type Command, commands, paletteQuery, useCommands } from "./commands";
 export { DeliveryStatus } from "./DeliveryStatus";
 export { ConfirmDialog, Dialog, Modal } from "./Dialog";
 export { Field, FieldGroup } from "./Field";

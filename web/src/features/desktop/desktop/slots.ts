@@ -1,6 +1,7 @@
 // The places where features add to the desktop. Each list is shown in its order.
 
 import type { ComponentType } from "react";
+import { RecentGroup } from "../search/RecentGroup";
 import { UnverifiedBadge } from "./conversation/UnverifiedBadge";
 import { FollowUpTool } from "./followup/FollowUpTool";
 import { SnoozedList } from "./followup/SnoozedList";
@@ -23,4 +24,4 @@ export const nameBadges: ComponentType<{ work: Work }>[] = [UnverifiedBadge];
 export const messageActions: MessageAction[] = [copyText, redact];
 
 /** Below the agent's conversations. Each renders a `WorkGroup`, or nothing. */
-export const workGroups: ComponentType<{ selected: string | undefined }>[] = [SnoozedList];
+export const workGroups: ComponentType<{ selected: string | undefined }>[] = [SnoozedList, RecentGroup];

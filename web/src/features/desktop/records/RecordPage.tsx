@@ -1,7 +1,8 @@
 import refreshIcon from "icons/arrow-clockwise.svg";
 import { useEffect } from "react";
-import { events } from "../../../shared/api";
+import { events, useSession } from "../../../shared/api";
 import { DesktopLink, RecordBody, RecordFacts, recordsPath, titleOfRecord, useRecord } from "../../../shared/history";
+import { ConversationLabels } from "../../../shared/labels";
 import { matchPath, usePath } from "../../../shared/router";
 import { NotFoundPage } from "../../../shared/shell";
 import { Badge, IconButton, Page, Section } from "../../../shared/ui";
@@ -19,6 +20,10 @@ function Record({ id }: { id: string }) {
   const { data, reload } = record;
   // A new alert can be a colleague's reply, or the mention that gives access.
   useEffect(() => events.subscribe(({ type }) => type === "alerts" && reload()), [reload]);
+  const { user, clusterRoles } = useSession();
+  const mayLabel =
+    clusterRoles.some((role) => role === "admin" || role === "supervisor") ||
+    !!data?.conversation.segments.some(({ agent, connectedAt }) => agent === user.id && connectedAt);
   const actions = data && (
     <>
       <Badge>{t("readOnly")}</Badge>
@@ -35,6 +40,7 @@ function Record({ id }: { id: string }) {
         {data && (
           <Section title={t("details")}>
             <RecordFacts data={data} />
+            <ConversationLabels conversation={data.conversation} isEditable={mayLabel} />
           </Section>
         )}
       </div>

@@ -38,6 +38,7 @@ import serviceLinesIcon from "icons/signpost-split.svg";
 import promptsIcon from "icons/soundwave.svg";
 import utilizationIcon from "icons/speedometer2.svg";
 import treatmentsIcon from "icons/stars.svg";
+import labelsIcon from "icons/tag.svg";
 import wrapUpCodesIcon from "icons/tags.svg";
 import phoneNumbersIcon from "icons/telephone-inbound.svg";
 import outboundRoutesIcon from "icons/telephone-outbound.svg";
@@ -87,6 +88,7 @@ const appearances: Record<string, Appearance> = {
   "social-escalation-rules": { group: "channels", icon: escalationIcon },
   "standard-responses": { group: "channels", icon: standardResponsesIcon },
   macros: { group: "channels", icon: macrosIcon },
+  labels: { group: "channels", icon: labelsIcon },
   "screen-pops": { group: "channels", icon: screenPopsIcon },
   "embedded-desktops": { group: "channels", icon: embeddedIcon },
   "case-systems": { group: "channels", icon: caseSystemsIcon },

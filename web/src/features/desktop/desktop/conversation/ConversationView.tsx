@@ -10,6 +10,7 @@ import { useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { hasStatus } from "../../../../shared/api";
 import { isSpoken } from "../../../../shared/conversation";
+import { ConversationLabels } from "../../../../shared/labels";
 import {
   Badge,
   Dialog,
@@ -200,6 +201,7 @@ function LoadedConversation({ work }: { work: Work }) {
           onShowDetails={isWide ? undefined : showDetails}
           onShowSuggestions={assist.isEnabled && !isWide ? showSuggestions : undefined}
         />
+        {data.conversation && !task && <ConversationLabels conversation={data.conversation} isEditable />}
         <AskColleagueCommand conversation={id} />
         <CoBrowseCommand coBrowse={coBrowse} />
         {isSpoken(data.conversation?.mediaType) && <CallSection work={work} />}

@@ -14,6 +14,7 @@ import { type SavedView, ViewActions } from "../saved/ViewActions";
 import { t } from "../texts";
 import { Arrangement } from "./Arrangement";
 import { Filters } from "./Filters";
+import { useListColumns } from "./listColumns";
 import { DrillDownNotice, GapNotice } from "./Notices";
 import { useValueName } from "./options";
 import { pageSize, ReportTable } from "./ReportTable";
@@ -26,7 +27,9 @@ interface ReportScreenProps {
 }
 
 /** Any view of the catalogue: its filters, totals, trends and table. */
-export function ReportScreen({ view, query, saved }: ReportScreenProps) {
+export function ReportScreen({ view, query: given, saved }: ReportScreenProps) {
+  const listColumns = useListColumns(view, given);
+  const query = listColumns ? { ...given, columns: listColumns } : given;
   const path = usePath();
   const heading = useHeading(view, query);
   const { title, parent } = saved ? { title: saved.entry.document.name, parent: undefined } : heading;
@@ -40,13 +43,16 @@ export function ReportScreen({ view, query, saved }: ReportScreenProps) {
   const controls = {
     view,
     query,
-    onChange: (next: ReportQuery) => navigate(path + encodeQuery(next), { replace: true }),
+    onChange: (next: ReportQuery) => {
+      const columns = next.columns?.join() === listColumns?.join() ? undefined : next.columns;
+      navigate(path + encodeQuery({ ...next, columns }), { replace: true });
+    },
   };
   const actions = (
     <>
       <IconButton icon={refreshIcon} label={t("refresh")} busy={loading} onClick={() => setRound(round + 1)} />
       <ExportMenu query={query} title={title} />
-      <ViewActions query={query} title={title} saved={saved} />
+      <ViewActions query={given} title={title} saved={saved} />
     </>
   );
   const listCount = isOfTasks(view) ? "taskCount" : "interactionCount";

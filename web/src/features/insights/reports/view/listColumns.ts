@@ -1,0 +1,18 @@
+import { useSession } from "../../../../shared/api";
+import type { ReportQuery } from "../../../../shared/api/generated";
+import { useReports, type View } from "../context";
+
+const readers = ["admin", "supervisor", "agent", "compliance"];
+const names = ["customer", "subject"];
+
+/**
+ * Returns the columns for a list of interactions whose query has none: the default ones, with customer and subject in
+ * front and the id last. The API's own default leaves those out, so that no existing export gains personal data.
+ */
+export function useListColumns(view: View, query: ReportQuery): string[] | undefined {
+  const list = useReports().views.find(({ id }) => id === "interactions");
+  const mayRead = useSession().clusterRoles.some((role) => readers.includes(role));
+  const isShown = view.id === list?.id || (!!query.drillDown && view.list === list?.id);
+  if (!list || !isShown || !mayRead || query.columns || !list.columns.some(({ id }) => names.includes(id))) return;
+  return [...list.defaultColumns.flatMap((id) => (id === "conversation" ? names : id)), "conversation"];
+}

@@ -1,0 +1,2 @@
+export { ConversationLabels } from "./ConversationLabels";
+export { LabelChips } from "./LabelChips";
