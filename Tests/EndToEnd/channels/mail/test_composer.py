@@ -148,8 +148,7 @@ def test_recipients_are_completed_and_a_sent_mail_is_forwarded(centre, other_cen
     centre.customer("Déborah Lind", emails=[centre.email("lind")])
     other_centre.customer("Deborah Other", emails=[other_centre.email("other")])
     agent = serve(mailbox, quoteHistory=False)
-    agent.reply("", mail={"html": "<b>Where is it?</b>", "to": [DEPOT]})
-    mailbox.expect(1)
+    agent.expect_delivery(agent.reply("", mail={"html": "<b>Where is it?</b>", "to": [DEPOT]}), "sent")
     until(lambda: agent.user.api.get(f"{agent.path}/customer-search", q="debor")["items"], "the customer's index")
     mail = MailPage.of(people, agent)
 

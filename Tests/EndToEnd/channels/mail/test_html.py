@@ -166,8 +166,7 @@ def test_a_picture_at_a_private_address_is_refused_also_after_a_redirect(mailbox
 def test_only_addresses_that_the_divisions_agents_have_entered_are_completed(other_centre, mailbox):
     word = uuid.uuid4().hex[:8]
     agent = serve(mailbox, mailbox.compose(f"zoe@{word}.example", "Where is it?", Cc=f"friend@{word}.example"))
-    agent.reply("Soon.", mail={"action": "replyAll", "bcc": [f"depot@{word}.example"]})
-    mailbox.expect(1)
+    agent.expect_delivery(agent.reply("Soon.", mail={"action": "replyAll", "bcc": [f"depot@{word}.example"]}), "sent")
 
     assert agent.user.api.get(f"{agent.path}/mail-recipients", q=word.upper())["items"] == [
         {"address": f"depot@{word}.example"}

@@ -169,10 +169,11 @@ struct MailSender: Sendable {
 
         var composed = try await compose(message, mail, answering: target, in: conversation)
         if let original { composed = try await adding(original, to: composed, isForward: isForward) }
-        try await remember(mail.heading.recipients, of: message, answering: target, in: conversation)
         try await MailConnection.using(.smtp, of: mailbox, context) { [composed] in
             try await Submission($0, from: sender).send(composed.encoded, to: mail.heading.recipients)
         }
+        // A refused address is not offered again. An error here must not make the mail leave twice.
+        try? await remember(mail.heading.recipients, of: message, answering: target, in: conversation)
         return mail.messageId
     }
 
