@@ -68,6 +68,8 @@ extension GoldenBytes {
           120700000000000000
         agent command heartbeat
           13
+        agent command snoozed
+          1c0263310103000000
         agent command over
           0602633101
         agent command wrappedUp

@@ -118,6 +118,16 @@ extension GoldenBytes {
           2c01
         conversation event erasureDated
           2d
+        conversation event followUpSet
+          2e0103616e6e0000ceeeb540060001008761f2b5400600000000
+        conversation event followUpSet (2)
+          2e0103616e6e0000ceeeb540060001008761f2b5400600010401405457efb5400600010200000000000000
+        conversation event redacted
+          2f00020204000000030000000000ceeeb5400600010107
+        conversation event redacted (2)
+          2f0102
+        conversation event redacted (3)
+          2f02
         conversation command checked
           2d000003616e6e
         conversation command checked (2)
@@ -255,6 +265,22 @@ extension GoldenBytes {
           2b05702d7a6f650105656d61696c
         conversation command protect
           2c01
+        conversation command followUp
+          2e000000ceeeb54006000103616e6e
+        conversation command followUp (2)
+          2e0100
+        conversation command followUp (3)
+          2e02010573616c65730103616e6e
+        conversation command followUp (4)
+          2e03020103616e6e0000
+        conversation command followUp (5)
+          2e0400
+        conversation command redact
+          2f00010201
+        conversation command redact (2)
+          2f0103066e6f74652f370000ceeeb54006000000ceeeb5400600
+        conversation command redact (3)
+          2f02010000ceeeb54006000201020001
         conversation reply done
           00
         conversation reply unknown
@@ -313,6 +339,8 @@ extension GoldenBytes {
           1c01
         conversation reply ending
           1d010000000000ceeeb5400600
+        conversation reply followUpRefused
+          1e04
         conversation reply created
           020263310573616c6573000000060107656e676c697368ffff0000000000000000000000000000000000000200000001
           00ceeeb54006000100ceeeb54006000100ceeeb540060001000000010400ceeeb5400600010000000000000202633101

@@ -152,6 +152,10 @@ extension GoldenBytes {
           0901
         erasure event conversationsKept
           0a01
+        erasure event redactionBegan
+          0b0163
+        erasure event redactionCopied
+          0c0163
         erasure command pending
           01
         erasure command find
@@ -182,6 +186,10 @@ extension GoldenBytes {
           0e0100
         erasure command askKeepingConversations
           0f0105702d7a6f65
+        erasure command redactionBegan
+          100163
+        erasure command redactionCopied
+          110163
         state nothing to forget
           01000000
         state of two to be forgotten
@@ -189,6 +197,8 @@ extension GoldenBytes {
           4042ddeeb540060002030105702d7a6f658084eceeb540060000008084eceeb540060003010100000000000000
         state with an erasure participant
           02000000010161016200
+        state with redactions
+          0501000000000000010163010100000000000000
         thread event begun
           0103632d39
         thread event letGo
