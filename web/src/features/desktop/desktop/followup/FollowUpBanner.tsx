@@ -49,7 +49,11 @@ export function FollowUpBanner({ work }: { work: Work }) {
       icon={failed ? undefined : snoozeIcon}
       action={failed && <SendAgainButton data={work.data} message={failed} />}
     >
-      {t(`returned.${cause}`, { since: formatRelative(since, serverNow()), reason: failed?.delivery?.reason ?? "" })}
+      {cause === "due"
+        ? t("returned.due", { since: formatRelative(since, serverNow()) })
+        : cause === "replyFailed"
+          ? t("returned.replyFailed", { reason: failed?.delivery?.reason ?? "" })
+          : t(`returned.${cause}`)}
       {agent && !wasMine && ` ${t("wasWith", { agent: nameOf(names, "agents", agent) })}`}
     </Banner>
   );
