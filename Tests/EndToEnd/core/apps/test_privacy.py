@@ -56,7 +56,9 @@ def test_an_agent_cannot_read_files_or_notes_of_a_colleagues_conversation(centre
     file = chat.send_file("passport.txt", b"secret")
     chat.add_note("Private")
     own = centre.chat(name="Bob Ray")
-    bob = centre.user("Bob Ray", [basic_role(centre)]).api
+    user = {"name": "Bob Ray", "username": own.agent.username, "divisions": [centre.division]}
+    centre.admin.put(f"/users/{own.agent.id}", user | {"roles": [basic_role(centre)]})
+    bob = own.agent.api
 
     for method, path, body in [
         ("GET", "messages", None),

@@ -24,6 +24,15 @@ def test_a_token_has_only_an_agents_rights_and_expires(stack, centre):
     expected = {"desktop.use", "channels.use", "conversations.notes", "responses.read", "phone.use", "recordings.pause"}
     expected |= {"activity.view", "cobrowse.use", "schedules.own", "timeOff.request", "trades.own"}
     expected |= {"directory.read", "phone.record", "teamChat.use"}
+    expected |= {"conversations.history", "conversations.search", "conversations.share", "customers.edit"}
+    expected |= {
+        "awayReasons.choose",
+        "awayReasons.read",
+        "labels.apply",
+        "labels.read",
+        "macros.read",
+        "messages.redact",
+    }
     assert set(session["permissions"]) == expected
     for path in ["/users", "/queues", "/report-exports"]:
         refused(first.request("GET", path), 403)
