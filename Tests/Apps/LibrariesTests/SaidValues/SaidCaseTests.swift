@@ -52,7 +52,7 @@ struct SaidCaseTests {
 
     @Test(arguments: [
         ("PIN four seven double one, thanks", "PIN ••••••, thanks"), ("it is 4, 7, 1, 1.", "it is ••••••."),
-        ("forty-seven eleven", "••••••"), ("card 4111, 1111, 1111, 1111", "card ••••••, ••••••, ••••••, ••••••"),
+        ("forty-seven eleven", "••••••"), ("card 4111, 1111, 1111, 1111", "card ••••••"),
         ("card four" + String(repeating: " one", count: 15), "card ••••••"),
         ("two thousand dollars", "two thousand dollars"), ("at ten thirty am", "at ten thirty am"),
     ])
