@@ -22,6 +22,7 @@ from screenshots import (
     filtered_mail,
     flows,
     forecasts,
+    history,
     journeys,
     listening,
     live,
@@ -158,6 +159,7 @@ def main() -> None:
         contacts.capture(browser, site, save, SCREEN)
         customers.capture(browser, site, save, SCREEN)
         engagement.capture(browser, site, save, SCREEN)
+        history.capture(browser, site, save, SCREEN)
         tables.capture(browser, site, save, SCREEN)
         tasks.capture(browser, site, save, SCREEN)
         team.capture(browser, site, save, SCREEN)

@@ -122,6 +122,7 @@ function Choices({ items, field, onPick, onCancel }: ChoicesProps & { items: Men
           tabIndex={-1}
           aria-selected={position === index}
           onMouseDown={(event) => event.preventDefault()}
+          onMouseMove={() => setChosen(item.id)}
           onClick={() => onPick(item)}
         >
           <Avatar name={item.name} size="small" />

@@ -1,6 +1,7 @@
 import { api, errorMessage, largestPage, useAction, useLoad } from "../../../../shared/api";
 import { Banner, Page, Section, Switch, toast, WhenLoaded } from "../../../../shared/ui";
 import { descriptions, t } from "./texts";
+import "./AgentPermissionsPage.css";
 
 const role = "agent";
 
@@ -25,22 +26,24 @@ export function AgentPermissionsPage() {
   });
   return (
     <Page title={t("title")}>
-      <Section title={t("section")} description={t("about")}>
-        {change.error !== undefined && <Banner tone="danger">{errorMessage(change.error)}</Banner>}
-        <WhenLoaded result={options}>
-          {(items) =>
-            items.map(({ id, isOn }) => (
-              <Switch
-                key={id}
-                label={descriptions[id]?.label ?? id}
-                hint={descriptions[id]?.hint}
-                checked={isOn}
-                onChange={(isWanted) => change.run(id, isWanted)}
-              />
-            ))
-          }
-        </WhenLoaded>
-      </Section>
+      <div className="agent-permissions">
+        <Section title={t("section")} description={t("about")}>
+          {change.error !== undefined && <Banner tone="danger">{errorMessage(change.error)}</Banner>}
+          <WhenLoaded result={options}>
+            {(items) =>
+              items.map(({ id, isOn }) => (
+                <Switch
+                  key={id}
+                  label={descriptions[id]?.label ?? id}
+                  hint={descriptions[id]?.hint}
+                  checked={isOn}
+                  onChange={(isWanted) => change.run(id, isWanted)}
+                />
+              ))
+            }
+          </WhenLoaded>
+        </Section>
+      </div>
     </Page>
   );
 }
