@@ -34,6 +34,7 @@ STORED = sorted(
     + ["evaluations", "quality_interactions", "quality_transcripts", "surveys"]
     + ["file content"] * 4
     + ["files", "inbound_messages", "journey_events", "knowledge_queries", "notes", "script_states", "web_sessions"]
+    + ["web_ratings"]
     + ["search_conversations", "team_files", "team_messages"]
     + ["web_events", "web_leads", "web_visitors", "web_visits"]
 )
