@@ -90,6 +90,13 @@ function tableColumn(
     const value = row.key[id];
     if (id === "interval" && value && query.interval) return intervalLabel(value, query.interval, zoneOf(page));
     const text = cellText(row, column, dimensions, zoneOf(page));
+    if (isList && id === "subject") {
+      return (
+        <bdi className="reports-subject truncate" title={row.texts[id]}>
+          {text}
+        </bdi>
+      );
+    }
     if (isList || !value) return text;
     return (
       <Link className="reports-name" to={reportPath(trendOf(withFilter(query, id, [value])))}>
