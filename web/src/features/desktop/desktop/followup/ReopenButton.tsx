@@ -10,8 +10,6 @@ import { t } from "./texts";
 interface ReopenProps {
   conversation: string;
   mediaType: string;
-  /** Called once the conversation is open again. */
-  onReopened?: () => void;
 }
 
 /** Reopens an ended conversation. Calls and tasks have no such button. */
@@ -29,11 +27,11 @@ export function ReopenButton(props: ReopenProps) {
 }
 
 /** Returns the action, and the dialog that asks for a queue if the conversation's own is gone. */
-export function useReopen({ conversation, mediaType, onReopened }: ReopenProps) {
+export function useReopen({ conversation, mediaType }: ReopenProps) {
   const desktop = useContext(DesktopContext);
   const [isAsking, setAsking] = useState(false);
   const [chosen, setChosen] = useState<string>();
-  const reopenIn = (queue?: string) => followReturn(desktop, reopen(conversation, queue)).then(onReopened);
+  const reopenIn = (queue?: string) => followReturn(desktop, reopen(conversation, queue));
   const action = useAction(() =>
     reopenIn().catch((error: unknown) =>
       hasStatus(error, 422) && error.fieldErrors["/queue"] ? setAsking(true) : toastError(error),

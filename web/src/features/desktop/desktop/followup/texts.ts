@@ -3,7 +3,7 @@ import { defineTexts } from "../../../../shared/text";
 export const t = defineTexts({
   snooze: "Snooze",
   snoozeCommand: "Snooze conversation",
-  snoozeHint: "It leaves your work, also if you sign out, and returns to you at this time or when the customer writes.",
+  snoozeHint: "It returns at this time, or when the customer writes. You can sign out meanwhile.",
   "preset.hour": "In an hour",
   "preset.afternoon": "This afternoon",
   "preset.tomorrow": "Tomorrow",
