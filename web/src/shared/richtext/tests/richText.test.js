@@ -135,9 +135,9 @@ test("a link is a web, mail or phone address", () => {
   );
 });
 
-test("pasted HTML loses its styles, and keeps the gaps between paragraphs that had margins", () => {
+test("pasted HTML loses its styles and handlers, and keeps the gaps between paragraphs that had margins", () => {
   assert.equal(
-    withoutStyles('<style>p{}</style><p STYLE="a">style=1</p> <p>b</p><p class=MsoNormal>c</p>'),
-    '<p data-style="a">style=1</p><div><br></div><p>b</p><p class=MsoNormal>c</p>',
+    withoutStyles('<style>p{}</style><p STYLE="a" onclick=b>style=1</p> <p>b</p><p class=MsoNormal>c</p>'),
+    '<p data-STYLE="a" data-onclick=b>style=1</p><div><br></div><p>b</p><p class=MsoNormal>c</p>',
   );
 });
