@@ -1,0 +1,141 @@
+"""Debian's Firefox, driven by WebDriver BiDi. Playwright needs its own build, or commands that this one lacks."""
+
+import contextlib
+import itertools
+import json
+import shutil
+
+from websockets.sync.client import connect
+
+from support.ports import reserve_port
+from support.processes import Child, temporary_folder
+from support.waiting import TIMEOUT_SECONDS, until
+
+# Without name resolution and a proxy, the browser's own services reach no host.
+PREFERENCES = {"network.dns.disabled": True, "network.proxy.type": 0, "ui.prefersReducedMotion": 1}
+KEYS = {"Enter": "\ue007", "Control": "\ue009", "Alt": "\ue00a", "Escape": "\ue00c", "\n": "\ue007"}
+ROOTS = "() => [document.body, ...(document.querySelector('tandem-chat')?.shadowRoot?.children ?? [])]"
+SELECT = f"""(selector, text) => ({ROOTS})()
+    .flatMap((root) => [...root.querySelectorAll(selector)])
+    .filter((each) => each.checkVisibility() && each.textContent.includes(text))"""
+CLICKABLE_POINT = """(element) => {
+    element.scrollIntoView({ block: "nearest" });
+    const { left, top, width, height } = element.getBoundingClientRect();
+    const [x, y] = [Math.round(left + width / 2), Math.round(top + height / 2)];
+    const isHit = element.contains(element.getRootNode().elementFromPoint?.(x, y));
+    window.wasHit = false;
+    element.addEventListener("pointerdown", () => { window.wasHit = true; }, { once: true });
+    return isHit && !element.matches(":disabled, [aria-disabled=true]") ? `[${x}, ${y}]` : "null";
+}"""
+
+
+class Firefox(contextlib.ExitStack):
+    """A headless browser. `errors` collects its pages' uncaught errors."""
+
+    def __enter__(self):
+        self.errors = []
+        self._numbers = itertools.count(1)
+        with contextlib.ExitStack() as resources:
+            profile, port = temporary_folder(), reserve_port()
+            resources.callback(shutil.rmtree, profile)
+            lines = [f"user_pref({json.dumps(name)}, {json.dumps(value)});\n" for name, value in PREFERENCES.items()]
+            (profile / "user.js").write_text("".join(lines))
+            options = ["--headless", "--no-remote", "--profile", profile, "--remote-debugging-port", str(port)]
+            child = Child(["env", f"HOME={profile}", "TZ=UTC", "firefox-esr", *options], profile / "firefox.log")
+            resources.callback(child.stop)
+            until(lambda: child.check_running() or "BiDi listening" in child.log.read_text(), "Firefox to start")
+            address = f"ws://127.0.0.1:{port}/session"
+            self._socket = resources.enter_context(connect(address, proxy=None, max_size=None, ping_interval=None))
+            self.send("session.new", capabilities={})
+            self.send("session.subscribe", events=["log.entryAdded"])
+            self.push(resources.pop_all())
+        return self
+
+    def send(self, method, **params):
+        number = next(self._numbers)
+        self._socket.send(json.dumps({"id": number, "method": method, "params": params}))
+        while (frame := json.loads(self._socket.recv(TIMEOUT_SECONDS))).get("id") != number:
+            if frame["params"].get("type") == "javascript" and frame["params"]["level"] == "error":
+                self.errors.append(frame["params"]["text"])
+        if frame["type"] == "error":
+            raise CommandError(f"{method}: {frame['error']}: {frame['message']}")
+        return frame["result"]
+
+
+class CommandError(Exception):
+    pass
+
+
+class FirefoxScreen:
+    """A window with its own cookies and storage. It has the methods of `support.screen.Screen`."""
+
+    def __init__(self, firefox, viewport):
+        self._firefox = firefox
+        person = firefox.send("browser.createUserContext")["userContext"]
+        self._context = firefox.send("browsingContext.create", type="window", userContext=person)["context"]
+        self._send("browsingContext.setViewport", viewport=viewport)
+
+    def open(self, url):
+        self._send("browsingContext.navigate", url=url, wait="complete")
+
+    def press(self, role, name):
+        def find():
+            locator = {"type": "accessibility", "value": {"role": role, "name": name}}
+            roots = [{"sharedId": root["sharedId"]} for root in self._call(ROOTS)]
+            return self._send("browsingContext.locateNodes", locator=locator, startNodes=roots)["nodes"]
+
+        self._click(find, f"the {role} {name}")
+
+    def click(self, selector, text=""):
+        self._click(lambda: self._call(SELECT, selector, text), f"{selector} with {text!r}")
+
+    def type(self, text):
+        self._perform(
+            "key", [{"type": kind, "value": KEYS.get(key, key)} for key in text for kind in ("keyDown", "keyUp")]
+        )
+
+    def shortcut(self, keys):
+        values = [KEYS.get(key, key) for key in keys.split("+")]
+        strokes = [("keyDown", value) for value in values] + [("keyUp", value) for value in reversed(values)]
+        self._perform("key", [{"type": kind, "value": value} for kind, value in strokes])
+
+    def expect(self, selector, text=""):
+        until(lambda: self._call(SELECT, selector, text), f"{selector} with {text!r}")
+
+    def expect_none(self, selector, text=""):
+        until(lambda: not self._call(SELECT, selector, text), f"the end of {selector} with {text!r}")
+
+    def _click(self, find, what):
+        # The page can replace or move an element between two commands.
+        def attempt():
+            with contextlib.suppress(CommandError):
+                for node in find():
+                    if point := json.loads(self._call(CLICKABLE_POINT, node)):
+                        press = [{"type": kind, "button": 0} for kind in ("pointerDown", "pointerUp")]
+                        self._perform("pointer", [{"type": "pointerMove", "x": point[0], "y": point[1]}, *press])
+                        return self._call("() => window.wasHit")
+            return False
+
+        until(attempt, what)
+
+    def _call(self, function, *values):
+        """Takes texts and nodes, and returns a text, a flag or a list of nodes."""
+        arguments = [
+            {"type": "string", "value": value} if isinstance(value, str) else {"sharedId": value["sharedId"]}
+            for value in values
+        ]
+        outcome = self._firefox.send(
+            "script.callFunction",
+            functionDeclaration=function,
+            arguments=arguments,
+            target={"context": self._context},
+            awaitPromise=False,
+        )
+        assert outcome["type"] == "success", outcome["exceptionDetails"]["text"]
+        return outcome["result"]["value"]
+
+    def _perform(self, device, actions):
+        self._send("input.performActions", actions=[{"type": device, "id": device, "actions": actions}])
+
+    def _send(self, method, **params):
+        return self._firefox.send(method, context=self._context, **params)
