@@ -1,4 +1,5 @@
 import AppCore
+import JSONDocuments
 
 /// What became of one conversation of a ``BulkRequest``.
 struct BulkResult: APIModel {
@@ -24,6 +25,9 @@ extension BulkResult {
     }
 
     init(_ conversation: String, failure: Problem) {
-        self.init(conversation: conversation, outcome: .failed, status: failure.status, detail: failure.detail)
+        // The detail of refused fields only points to their list, which a result does not have.
+        let causes = failure.fields.map(\.detail).joined(separator: "; ")
+        let detail = causes.isEmpty ? failure.detail : "Refused: \(causes). Nothing changed."
+        self.init(conversation: conversation, outcome: .failed, status: failure.status, detail: detail)
     }
 }

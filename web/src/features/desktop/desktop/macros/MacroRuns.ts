@@ -91,8 +91,10 @@ export class MacroRuns {
       return undefined;
     } catch (error) {
       const isRefused = error instanceof ApiError && !isTemporary(error.status);
-      this.changeStep(id, index, { failure: errorMessage(error), key: isRefused ? undefined : key });
-      return errorMessage(error);
+      // A step has no fields at which their errors could appear.
+      const failure = (isRefused && error.details.join(" ")) || errorMessage(error);
+      this.changeStep(id, index, { failure, key: isRefused ? undefined : key });
+      return failure;
     }
   }
 

@@ -11,6 +11,8 @@ import { hasText, isPending, leaves, type Step } from "./steps";
 import { t } from "./texts";
 import "./Macros.css";
 
+const maxRows = 6;
+
 /** A macro's preview, its progress, and after a failure the account of what was done. */
 export function RunDialog({ work, run }: { work: Work; run: MacroRun }) {
   const desktop = useDesktop();
@@ -95,7 +97,7 @@ function StepRow({ run: { startedAt, current }, index, step, isPublic, obstacle,
       {hasText(step) && isPending(step) ? (
         <Field label={t("textOf", { number: index + 1 })} hideLabel error={problem}>
           <TextArea
-            rows={2}
+            rows={Math.min((step.text ?? "").split("\n").length + 1, maxRows)}
             dir="auto"
             maxLength={maxTextLength.note}
             value={step.text ?? ""}
@@ -118,9 +120,10 @@ function titleOf(step: Step, isPublic: boolean): string {
   return t(`step.${type}`, { name: type === "snooze" ? formatDateTime(snoozeEnd(step)) : name });
 }
 
-function StepState({ step: { isDone, isChosen, failure }, isCurrent }: { step: Step; isCurrent: boolean }) {
+function StepState({ step: { isDone, isChosen, failure, key }, isCurrent }: { step: Step; isCurrent: boolean }) {
   if (isDone) return <Badge tone="success">{t("done")}</Badge>;
   if (isCurrent) return <Badge tone="accent">{t("running")}</Badge>;
   if (!isChosen) return <Badge>{t("leftOut")}</Badge>;
+  if (failure && key) return <Badge tone="warning">{t("unconfirmed")}</Badge>;
   return failure ? <Badge tone="danger">{t("failed")}</Badge> : <Badge>{t("notRun")}</Badge>;
 }

@@ -6,6 +6,7 @@ import { channelRefusal, planReply } from "../channel/replying";
 import { commandsFor } from "../conversation/commands";
 import { emptyDraft } from "../model/composing";
 import { isWritten } from "../model/conversationData";
+import { retryWindowMs } from "../model/outgoing";
 import { joinLines } from "../model/unsent";
 import { allowedActions, type Work, writableKinds } from "../model/work";
 import type { Desktop } from "../state/Desktop";
@@ -96,7 +97,7 @@ async function send(desktop: Desktop, work: Work, kind: "reply" | "note", text: 
   outbox.add({ conversation: work.id, kind, text, attachments: [], options }, key);
   const earlier = find();
   if (earlier?.state === "stalled") outbox.retry(earlier);
-  await outbox.settled(work.id, kind);
+  await outbox.entries.until(() => find()?.state !== "sending", retryWindowMs);
   const entry = find();
   if (!entry) return;
   if (entry.state !== "refused") throw new ApiError(504, { detail: t("stillSending") });

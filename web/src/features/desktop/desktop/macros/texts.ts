@@ -20,6 +20,7 @@ export const t = defineTexts({
   done: "Done",
   running: "Running",
   failed: "Failed",
+  unconfirmed: "Not confirmed",
   notRun: "Not run",
   leftOut: "Left out",
   textOf: "Text of action {number}",
