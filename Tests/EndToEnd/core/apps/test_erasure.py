@@ -74,6 +74,7 @@ def test_a_marker_in_every_feature_is_exported_and_then_erased(stack, centre, re
         "scripts": 1,
         "webSessions": 1,
         "chatRatings": 1,
+        "mailRecipients": 0,
         "unsentUploads": 1,
         "teamMessages": 1,
         "siteVisits": 1,
