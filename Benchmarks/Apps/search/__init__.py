@@ -1,10 +1,11 @@
-"""How the time to find a phrase grows with the number of transcripts.
+"""How the time of a search grows with the amount of text, for the agents' search and for that of Quality.
 
-One installation gets TRANSCRIPTS (1,000,000) short transcripts, and another a tenth as many. Each phrase is then
-searched 101 times in both, in turn, through the search route. Every response must be the newest page of the matches
-that the loader has counted. SEED changes the transcripts.
+One installation gets TRANSCRIPTS (1,000,000) short conversations, and another a tenth as many. Each search then runs
+101 times in both, in turn, through its route. Every response must be the newest page of the matches that the loader
+has counted. SEARCH=agents or SEARCH=quality measures only one of the two. SEED changes the texts.
 """
 
+import os
 import random
 import statistics
 import sys
@@ -14,6 +15,7 @@ from dataclasses import dataclass
 import httpx
 
 from figures import Figure, progress, setting
+from search import agents
 from search.corpus import PHRASES, Phrase
 from search.loading import INDEX, load, sql, verify_loader
 from support.api import Json
@@ -89,11 +91,31 @@ def measure_without_words(sides: list[Side]) -> list[Figure]:
     return [Figure(f"search.no_words.{side.size}", median, "ms") for side, median in zip(sides, times, strict=True)]
 
 
+def measure_quality(stacks: dict[int, Stack]) -> list[Figure]:
+    sides = [prepare(stack, size) for size, stack in stacks.items()]
+    figures = [figure for phrase in PHRASES for figure in measure(sides, phrase)]
+    return [*figures, *measure_without_words(sides), *sides[0].disk(), *sides[1].disk()]
+
+
+def measure_agents(stacks: dict[int, Stack]) -> list[Figure]:
+    sides = []
+    for size, stack in stacks.items():
+        rng = random.Random(setting("SEED", 1))
+        agents.verify_loader(stack, rng)
+        sides.append(agents.load(stack, size, rng))
+    return agents.measure(sides, REQUESTS)
+
+
 def run() -> list[Figure]:
     total = setting("TRANSCRIPTS", 1_000_000)
     if total < SMALLEST:
         sys.exit(f"TRANSCRIPTS must be at least {SMALLEST:,}")
-    with Stack(on_disk=True) as small, Stack(on_disk=True) as large:
-        sides = [prepare(small, total // 10), prepare(large, total)]
-        figures = [figure for phrase in PHRASES for figure in measure(sides, phrase)]
-        return [*figures, *measure_without_words(sides), *sides[0].disk(), *sides[1].disk()]
+    searches = {"agents": measure_agents, "quality": measure_quality}
+    chosen = os.environ.get("SEARCH")
+    if chosen and chosen not in searches:
+        sys.exit("SEARCH must be agents or quality")
+    figures = []
+    for name in [chosen] if chosen else searches:
+        with Stack(on_disk=True) as small, Stack(on_disk=True) as large:
+            figures += searches[name]({total // 10: small, total: large})
+    return figures
