@@ -13,7 +13,14 @@ from support.waiting import until_equal
 stack = own_stack()
 
 # Tables that may still name an erased conversation. They hold no name, address or text.
-TABLES_OF_IDS = ["erased_conversations", "recording_audit", "report_interactions", "report_legs", "report_messages"]
+TABLES_OF_IDS = [
+    "configuration_changes",
+    "erased_conversations",
+    "recording_audit",
+    "report_interactions",
+    "report_legs",
+    "report_messages",
+]
 TABLES_OF_IDS += ["search_audit", "webhook_deliveries"]
 
 
