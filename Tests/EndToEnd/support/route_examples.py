@@ -242,7 +242,7 @@ class Examples:
             id = self.centre.admin.get("/consents", q=address)["items"][0]["id"]
         elif operation.path.endswith("/away-reason"):
             id = self.chat.agent.id
-            self.centre.create("away-reasons", "Shared example")
+            self.centre.create("away-reasons", "Chosen example", division=self.centre.division)
         elif kind == "flow-runs":
             id = self.flow_run
         elif kind == "trigger-runs":
@@ -324,7 +324,7 @@ class Examples:
             "/capture-points/{id}/test": {"task": {"name": "Example"}},
             "/channels/{kind}/{id}/conversations": self.start,
             "/consents": self.consent,
-            "/agents/{id}/away-reason": {"awayReason": self.centre.id("Shared example")},
+            "/agents/{id}/away-reason": {"awayReason": self.centre.id("Chosen example")},
             "/conversations/bulk": {"action": "prioritize", "priority": 0, "conversations": [self.chat.id]},
             "/conversations/{id}/labels": {"remove": ["example"]},
             "/conversations/{id}/mail-draft": {},
