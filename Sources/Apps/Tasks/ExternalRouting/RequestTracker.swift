@@ -101,7 +101,7 @@ struct RequestTracker {
     private func create(_ kind: RequestKind, from body: JSONValue) async throws -> String {
         guard kind == .case else { return try await link.writer.createConversation(document: body).id }
         // The key lets the client repeat the request if the node fails meanwhile.
-        let created = try await link.writer.createWorkItem(document: body, key: UUID().uuidString, dryRun: false)
+        let created = try await link.writer.createWorkItem(document: body, key: UUID().uuidString)
         guard let id = created.item.string(at: "id") else {
             throw Problem.unavailable("The cluster returned a work item without an id.")
         }

@@ -103,10 +103,6 @@ extension TandemClient {
         return (item, dryRun ? item["version"] == 0 : response.status == 201)
     }
 
-    package func createWorkItem(document: JSONValue, key: String) async throws -> JSONValue {
-        try Self.parse(try await post(["workitems"], document: document, key: key))
-    }
-
     @discardableResult
     package func changeWorkItem(_ id: String, document: JSONValue, key: String? = nil) async throws -> JSONValue {
         let headers = key.map { [Self.keyHeader($0)] } ?? []

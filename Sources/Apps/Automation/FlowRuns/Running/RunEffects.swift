@@ -115,7 +115,7 @@ struct RunEffects {
 
     func createTask(_ request: JSONValue, by client: TandemClient, key: String) async throws -> FlowResult {
         let body = request.setting("conversation", to: .text(conversation.id))
-        let item = try await client.createWorkItem(document: body, key: key)
+        let item = try await client.createWorkItem(document: body, key: key).item
         return FlowResult(value: ["id": item["id"] ?? .null, "dueDate": item["dueDate"] ?? .null])
     }
 
