@@ -242,7 +242,8 @@ class Examples:
             id = self.centre.admin.get("/consents", q=address)["items"][0]["id"]
         elif operation.path.endswith("/away-reason"):
             id = self.chat.agent.id
-            self.centre.create("away-reasons", "Chosen example", division=self.centre.division)
+            # Shared, so that only the agent decides access. Its id must not name the division.
+            self.centre.admin.put("/away-reasons/shared-example", {"name": "Shared example"})
         elif kind == "flow-runs":
             id = self.flow_run
         elif kind == "trigger-runs":
@@ -324,7 +325,7 @@ class Examples:
             "/capture-points/{id}/test": {"task": {"name": "Example"}},
             "/channels/{kind}/{id}/conversations": self.start,
             "/consents": self.consent,
-            "/agents/{id}/away-reason": {"awayReason": self.centre.id("Chosen example")},
+            "/agents/{id}/away-reason": {"awayReason": "shared-example"},
             "/conversations/bulk": {"action": "prioritize", "priority": 0, "conversations": [self.chat.id]},
             "/conversations/{id}/labels": {"remove": ["example"]},
             "/conversations/{id}/mail-draft": {},

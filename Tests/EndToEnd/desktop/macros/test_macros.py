@@ -203,7 +203,7 @@ def test_the_palette_runs_a_macro_that_adds_to_the_draft(centre, other_centre, p
 
     page.keyboard.press("Control+k")
     page.keyboard.type("macro ask")
-    expect(page.get_by_role("option")).to_have_text(["Run macro: Ask for the order"])
+    expect(page.get_by_role("option", name="Run macro:")).to_have_text(["Run macro: Ask for the order"])
     page.keyboard.press("Enter")
     expect(button(page, "Run")).to_be_focused()
     page.keyboard.press("Enter")
