@@ -13,8 +13,9 @@ public struct ContinuitySession: Sendable, Equatable {
     public init(_ view: ConversationView, of customer: CustomerView, _ centre: CentreState, at now: Instant) {
         let (work, history) = (view.work, customer.history)
         let isOldest = history.open.first.map { $0 == view.id } ?? true
-        // An outbound contact is not a customer coming back.
-        isReactive = !work.isOutbound && (!isOldest || history.hadContact(before: view.began))
+        // Neither an outbound contact nor the centre's reopening is a customer coming back.
+        let isByCentre = work.isOutbound || history.resumed.contains(view.id)
+        isReactive = !isByCentre && (!isOldest || history.hadContact(before: view.began))
         lastTreatment = history.lastTreatment
         nextTreatment = centre.treatment(
             of: NewConversation(queue: work.queue, media: work.media), CustomerFacts(customer, at: now))

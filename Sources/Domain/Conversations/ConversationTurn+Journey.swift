@@ -24,6 +24,7 @@ extension ConversationTurn {
             case .restored(let bytes):
                 before = state.restored(from: bytes) ?? before
                 if state.isOpen { step = .began(state.id, treatment: nil) }
+            case .reopened(let next) where next.followUp != nil: step = .resumed(state.id)
             case .created, .reopened: step = .began(state.id, treatment: work.treatment?.id)
             case .identified: step = state.endReason.map(finished) ?? .began(state.id, treatment: nil)
             case .ended(let reason): step = finished(as: reason)

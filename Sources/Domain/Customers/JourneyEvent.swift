@@ -128,6 +128,8 @@ public enum ContactStep: Sendable, Equatable, WireValue {
     /// The conversation was lost with its shard's log.
     case lost(ConversationID)
     case unlinked(RemovedLink)
+    /// The centre reopened the conversation, so its next end is no further contact.
+    case resumed(ConversationID)
 
     public func encode(into writer: inout ByteWriter) {
         switch self {
@@ -147,6 +149,10 @@ public enum ContactStep: Sendable, Equatable, WireValue {
             writer.require(.v25)
             writer.write(UInt8(4))
             writer.write(link)
+        case .resumed(let conversation):
+            writer.require(.v25)
+            writer.write(UInt8(5))
+            writer.write(conversation)
         }
     }
 
@@ -157,6 +163,7 @@ public enum ContactStep: Sendable, Equatable, WireValue {
             self = .ended(try reader.read(), isAbandoned: try reader.readFlag(), agent: try reader.readOptional())
         case 3: self = .lost(try reader.read())
         case 4: self = .unlinked(try reader.read())
+        case 5: self = .resumed(try reader.read())
         case let tag: throw .unknownTag("contact step", Int(tag))
         }
     }
@@ -171,8 +178,14 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
     private static let contactLimit = 50
 
     struct Contact: Sendable, Equatable, WireValue {
+        enum Outcome: UInt8 {
+            case finished, abandoned
+            /// The end of a conversation that the centre had reopened. It counts only for the last agent.
+            case followedUp
+        }
+
         let ended: Instant
-        let isAbandoned: Bool
+        let outcome: Outcome
         /// The last agent who talked with the customer.
         let agent: AgentID?
     }
@@ -181,6 +194,8 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
     public private(set) var events: [JourneyEvent] = []
     /// Conversations that have not ended, the oldest first.
     public private(set) var open: [ConversationID] = []
+    /// The open conversations that the centre reopened.
+    package private(set) var resumed: [ConversationID] = []
     private var contacts: [Contact] = []
     public private(set) var lastTreatment: String?
     private var removed: [RemovedLink] = []
@@ -191,21 +206,33 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
         events = Array((events + entries).sorted { $0.time < $1.time }.suffix(Self.eventCount))
         switch step {
         case .began(let conversation, let treatment):
+            // After a restore a conversation registers again, and is then still a resumed one.
+            if open.contains(conversation) { resumed.removeAll { $0 == conversation } }
             open = open.suffix(Self.contactLimit - 1) + [conversation]
             lastTreatment = treatment ?? lastTreatment
             removed.removeAll { $0.conversation == conversation }
+        case .resumed(let conversation):
+            open = open.suffix(Self.contactLimit - 1) + [conversation]
+            resumed = resumed.suffix(Self.contactLimit - 1) + [conversation]
         case .ended(let conversation, let isAbandoned, let agent):
-            open.removeAll { $0 == conversation }
+            let outcome: Contact.Outcome =
+                resumed.contains(conversation) ? .followedUp : isAbandoned ? .abandoned : .finished
+            close(conversation)
             contacts = contacts.suffix(Self.contactLimit - 1).filter { time - $0.ended < Self.lookBack }
-            contacts.append(Contact(ended: time, isAbandoned: isAbandoned, agent: agent))
+            contacts.append(Contact(ended: time, outcome: outcome, agent: agent))
             removed.removeAll { $0.conversation == conversation }
         case .unlinked(let link):
-            open.removeAll { $0 == link.conversation }
+            close(link.conversation)
             events.removeAll { $0.conversation == link.conversation }
             removed = removed.suffix(RemovedLink.limit - 1) + [link]
-        case .lost(let conversation): open.removeAll { $0 == conversation }
+        case .lost(let conversation): close(conversation)
         case nil: break
         }
+    }
+
+    private mutating func close(_ conversation: ConversationID) {
+        open.removeAll { $0 == conversation }
+        resumed.removeAll { $0 == conversation }
     }
 
     /// The conversations whose link was undone.
@@ -232,6 +259,7 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
         var whole = self
         whole.events = Array((events + other.events).sorted { $0.time < $1.time }.suffix(Self.eventCount))
         whole.open = (open + other.open).suffix(Self.contactLimit)
+        whole.resumed = (resumed + other.resumed).suffix(Self.contactLimit)
         whole.contacts = (contacts + other.contacts).sorted { $0.ended < $1.ended }.suffix(Self.contactLimit)
         whole.lastTreatment = lastTreatment ?? other.lastTreatment
         return whole
@@ -239,8 +267,8 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
 
     /// Counts the contacts that ended within ``lookBack``, and those of them that the customer abandoned.
     public func contacts(at now: Instant) -> (all: Int, abandoned: Int) {
-        let recent = contacts.filter { now - $0.ended < Self.lookBack }
-        return (recent.count, recent.count { $0.isAbandoned })
+        let recent = contacts.filter { $0.outcome != .followedUp && now - $0.ended < Self.lookBack }
+        return (recent.count, recent.count { $0.outcome == .abandoned })
     }
 
     /// Whether the customer has ever had a conversation. The newest contact is retained whatever its age.
@@ -248,7 +276,7 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
 
     /// Whether a contact ended within ``lookBack`` before the given time.
     package func hadContact(before time: Instant) -> Bool {
-        contacts.contains { $0.ended < time && time - $0.ended < Self.lookBack }
+        contacts.contains { $0.outcome != .followedUp && $0.ended < time && time - $0.ended < Self.lookBack }
     }
 
     /// Returns the last agent who talked with the customer within ``lookBack``.
@@ -260,31 +288,38 @@ public struct RecentHistory: Sendable, Equatable, WireValue {
         writer.write(events)
         writer.writeAddedField(isPresent: !removed.isEmpty, since: .v25)
         writer.write(open)
+        writer.writeAddedField(isPresent: !resumed.isEmpty, since: .v25)
         writer.write(contacts)
         writer.write(lastTreatment)
         if !removed.isEmpty { writer.write(removed) }
+        if !resumed.isEmpty { writer.write(resumed) }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
         events = try reader.readList(limit: Self.eventCount)
         let hasRemoved = try reader.readAddedField(of: "recent history")
         open = try reader.readList(limit: Self.contactLimit)
+        let hasResumed = try reader.readAddedField(of: "recent history")
         contacts = try reader.readList(limit: Self.contactLimit)
         lastTreatment = try reader.readOptional()
         if hasRemoved { removed = try reader.readList(limit: RemovedLink.limit) }
+        if hasResumed { resumed = try reader.readList(limit: Self.contactLimit) }
     }
 }
 
 extension RecentHistory.Contact {
     func encode(into writer: inout ByteWriter) {
         writer.write(ended)
-        writer.write(isAbandoned)
+        if outcome == .followedUp { writer.require(.v25) }
+        writer.write(outcome.rawValue)
         writer.write(agent)
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
         ended = try reader.readInstant()
-        isAbandoned = try reader.readFlag()
+        let tag = try reader.read(UInt8.self)
+        guard let outcome = Outcome(rawValue: tag) else { throw .unknownTag("contact outcome", Int(tag)) }
+        self.outcome = outcome
         agent = try reader.readOptional()
     }
 }

@@ -51,6 +51,7 @@ import Testing
         #expect(try !session([began, other, ended], created: time).isReactive, "it ended later")
         #expect(try !session([other, ended, began], created: weeks).isReactive, "too long ago")
         #expect(try !session([other, ended, began], created: later, outboundBy: ann).isReactive, "the agent came")
+        #expect(try !session([other, ended, .resumed(two)], created: later).isReactive, "the centre reopened it")
         #expect(try session([other, began], created: later).lastTreatment == "gold")
     }
 
