@@ -274,6 +274,10 @@ public struct ErasureDriver: Sendable {
             // No one is in a snoozed conversation, and it could delay the erasure by months.
             if state.snoozeEnd != nil { _ = try await system.conversation(id).followUp(.dismiss, by: nil) }
             guard state.canErase else { return false }
+            // Only this conversation leads to the tasks that are anonymous like it.
+            for task in state.work?.tasks ?? [] where owner == nil {
+                guard try await erase(task, of: [nil]) else { return false }
+            }
             // Once it is erased, nothing connects its messages to these entities with this erasure.
             try await awaitMessages(to: state.carried.sorted())
             if let thread = state.work?.thread {

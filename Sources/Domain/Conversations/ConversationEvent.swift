@@ -76,4 +76,6 @@ public enum ConversationEvent: WireValue, Equatable {  // wire: since=23
     /// A snooze began, changed or ended.
     case followUpSet(FollowUp)  // wire: tag=46 since=25
     indirect case redacted(RedactionEvent)  // wire: tag=47 since=25
+    /// This work item was created from the conversation.
+    case taskAdded(ConversationID)  // wire: tag=48 since=25
 }

@@ -34,7 +34,7 @@ package struct ConversationTurn {
             updateJourney(since: before)
         }
         updateMentions(since: before)
-        linkAddedInteractions(since: before)
+        linkDependents(since: before)
         return Decision(
             reply, events: events, after: state, outgoing: outgoing, notices: notices, archived: archived,
             erasesCachedReplies: events.contains { if case .erased = $0 { true } else { false } })
@@ -93,6 +93,7 @@ package struct ConversationTurn {
         case .identify(let customer): return link(to: customer, isVerified: true)
         case .claim(let customer): return link(to: customer, isVerified: false)
         case .unlink(let customer, let names): return unlink(from: customer, dropping: names)
+        case .addTask(let task, let customer): return addTask(task, startedWith: customer)
         case .protect(let isProtected): return protect(isProtected)
         case .erase(let customer): return erase(of: customer)
         case .recovered(let shard): recovered(shard)

@@ -124,6 +124,7 @@ public struct ConversationState: Entity, Equatable {
         case .restored(let state): self = restored(from: state) ?? self
         case .reopened(var work):
             work.isProtected = self.work?.isProtected ?? false
+            work.tasks = self.work?.tasks ?? []
             self.work = work
             ended = nil
             endReason = nil
@@ -239,6 +240,7 @@ public struct ConversationState: Entity, Equatable {
             work?.routing.customer = customer
         case .verificationSet(let verification): work?.verification = verification
         case .unlinked(let names): work?.unlink(dropping: names)
+        case .taskAdded(let task): work?.tasks.append(task)
         case .protectionSet(let isProtected): work?.isProtected = isProtected
         case .erased: erase()
         case .erasureDated: work?.erasedAt = time

@@ -29,15 +29,4 @@ extension ConversationTurn {
             [.init("interaction", .text(id.key)), .init("agent", .text(owner.agent.key))])
         return .done
     }
-
-    /// Passes the link to a customer on to the added interactions. They have copies of this conversation's attributes,
-    /// so they must be erased with it.
-    mutating func linkAddedInteractions(since before: ConversationState) {
-        guard !before.added.isEmpty, let work = state.work, let customer = work.identification.customer,
-            before.work?.identification.customer == nil || before.work?.isUnverified != work.isUnverified
-        else { return }
-        let isClaim = work.isUnverified && context.format >= .v25
-        let command: ConversationCommand = isClaim ? .claim(customer) : .identify(customer)
-        for one in state.added { outgoing.append(.logged(command, to: one.id.key)) }
-    }
 }

@@ -148,15 +148,21 @@ struct WorkItemTurn {
         progress.pendingAuthor = isInFlight ? author ?? progress.pendingAuthor : nil
         let decided = inner.decision(.done, since: before.conversation)
         var events = decided.events.map(WorkItemEvent.conversation)
+        var outgoing = decided.outgoing
         if let old = before.item {
             if old.details != item.details { events.append(.detailsSet(item.details)) }
             if old.progress != progress { events.append(.progressed(progress)) }
         } else {
             events.append(.created(item))
+            if let source = item.details.conversation {
+                let customer = conversation.work?.identification.customer
+                let registration = ConversationCommand.addTask(conversation.id, customer: customer)
+                outgoing.append(.logged(registration, to: source.key))
+            }
         }
         let after = WorkItemState(conversation, item)
         return Decision(
-            after.view.map(reply) ?? .refused(.unknown), events: events, after: after, outgoing: decided.outgoing,
+            after.view.map(reply) ?? .refused(.unknown), events: events, after: after, outgoing: outgoing,
             notices: decided.notices + announcements.map(notice), archived: announcements.compactMap(historyEntry),
             erasesCachedReplies: decided.erasesCachedReplies)
     }

@@ -114,6 +114,8 @@ extension GoldenBytes {
           2a01
         conversation event unlinked
           2b0105656d61696c
+        conversation event taskAdded
+          3003772d31
         conversation event protectionSet
           2c01
         conversation event erasureDated
@@ -263,6 +265,8 @@ extension GoldenBytes {
           2a05702d7a6f65
         conversation command unlink
           2b05702d7a6f650105656d61696c
+        conversation command addTask
+          3003772d310105702d7a6f65
         conversation command protect
           2c01
         conversation command followUp

@@ -20,7 +20,9 @@ extension Samples {
         .ended(ConversationID("c-9"), isAbandoned: true, agent: ann), .lost(ConversationID("c-8")),
     ]
 
-    static let linkCommands: [ConversationCommand] = [.claim(zoe), .unlink(zoe, dropping: ["email"])]
+    static let linkCommands: [ConversationCommand] = [
+        .claim(zoe), .unlink(zoe, dropping: ["email"]), .addTask(ConversationID("w-1"), customer: zoe),
+    ]
     static let protectionCommands: [ConversationCommand] = [.protect(true)]
     static let checkedCommands: [ConversationCommand] = [
         .checked(.end, .owner(ann)), .checked(.abandon, .divisions(["n"])),
@@ -34,7 +36,9 @@ extension Samples {
         .redacted(.added(Redaction(.span(2, start: 4, length: 3), at: time), key: [7])), .redacted(.copied(from: 2)),
         .redacted(.finished),
     ]
-    static let linkEvents: [ConversationEvent] = [.verificationSet(.confirmed), .unlinked(dropping: ["email"])]
+    static let linkEvents: [ConversationEvent] = [
+        .verificationSet(.confirmed), .unlinked(dropping: ["email"]), .taskAdded(ConversationID("w-1")),
+    ]
 
     static let orders = EventType(purpose: "Help with orders", keepDays: 90)
 

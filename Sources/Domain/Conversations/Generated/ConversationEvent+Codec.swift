@@ -166,6 +166,10 @@ extension ConversationEvent {
             writer.require(.v25)
             writer.write(47 as UInt8)
             value0.encode(into: &writer)
+        case .taskAdded(let value0):
+            writer.require(.v25)
+            writer.write(48 as UInt8)
+            value0.encode(into: &writer)
         }
     }
 
@@ -228,6 +232,7 @@ extension ConversationEvent {
         case 45: self = .erasureDated
         case 46: self = .followUpSet(try reader.read())
         case 47: self = .redacted(try reader.read())
+        case 48: self = .taskAdded(try reader.read())
         case let tag: throw .unknownTag("conversation event", Int(tag))
         }
     }

@@ -86,6 +86,8 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     /// Snoozes, wakes or reopens the conversation. `by` is nil if the caller may act for any agent.
     case followUp(FollowUpAction, by: AgentID?)  // wire: tag=46 since=25
     indirect case redact(RedactionCommand)  // wire: tag=47 since=25
+    /// From a work item, logged: it was created from this conversation, and started with this customer.
+    case addTask(ConversationID, customer: CustomerID?)  // wire: tag=48 since=25
     // Queries.
     case view  // wire: tag=9
     /// Returns the whole state, for a backup.
@@ -152,6 +154,8 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
     /// Nil also if the conversation was erased before format 25.
     public package(set) var erasedAt: Instant?  // wire: since=25
     public package(set) var followUp: FollowUp?  // wire: since=25
+    /// The work items that were created from it. They follow its link to a customer.
+    public package(set) var tasks: [ConversationID] = []  // wire: since=25 limit=Self.taskLimit
 
     /// The agents who are never offered the conversation.
     public var allExcluded: [AgentID] { excluded + moreExcluded }
@@ -161,6 +165,8 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
     public static let allExcludedLimit = 5_000
     public static let excludedLimit = 100
     public static let attributeLimit = 100
+    /// Far above the API's limit, which concurrent requests can exceed.
+    public static let taskLimit = 2_000
 
     public init(
         queue: QueueID, division: String = "", media: MediaType, label: String? = nil,

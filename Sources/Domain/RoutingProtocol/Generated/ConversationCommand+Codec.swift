@@ -164,6 +164,11 @@ extension ConversationCommand {
             writer.require(.v25)
             writer.write(47 as UInt8)
             value0.encode(into: &writer)
+        case .addTask(let value0, let value1):
+            writer.require(.v25)
+            writer.write(48 as UInt8)
+            value0.encode(into: &writer)
+            writer.write(value1)
         case .view: writer.write(9 as UInt8)
         case .copy: writer.write(31 as UInt8)
         case .restore(let value0):
@@ -248,6 +253,7 @@ extension ConversationCommand {
         case 45: self = .checked(try reader.read(), try reader.read())
         case 46: self = .followUp(try reader.read(), by: try reader.readOptional())
         case 47: self = .redact(try reader.read())
+        case 48: self = .addTask(try reader.read(), customer: try reader.readOptional())
         case 9: self = .view
         case 31: self = .copy
         case 32: self = .restore(try reader.readBytes())
@@ -271,6 +277,7 @@ extension NewConversation {
         if !self.moreExcluded.isEmpty { added.insert(5) }
         if self.erasedAt != nil { added.insert(6) }
         if self.followUp != nil { added.insert(7) }
+        if !self.tasks.isEmpty { added.insert(8) }
         added.write(.beforeField, into: &writer)
         writer.write(self.division)
         self.media.encode(into: &writer)
@@ -319,6 +326,10 @@ extension NewConversation {
             writer.require(.v25)
             writer.write(self.followUp)
         }
+        if added.contains(8) {
+            writer.require(.v25)
+            writer.write(self.tasks)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -347,6 +358,7 @@ extension NewConversation {
         self.moreExcluded = added.take(5) ? try reader.readList(limit: Self.allExcludedLimit) : []
         self.erasedAt = added.take(6) ? try reader.readOptional() : nil
         self.followUp = added.take(7) ? try reader.readOptional() : nil
+        self.tasks = added.take(8) ? try reader.readList(limit: Self.taskLimit) : []
         try added.finish("added field of new conversation")
     }
 }

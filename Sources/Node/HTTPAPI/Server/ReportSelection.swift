@@ -43,17 +43,22 @@ struct ReportSelection {
     }
 
     /// Returns the conversations that ``journey(_:)`` has found, and anonymous ones with the customer's identifiers.
+    /// The latter's anonymous tasks count too.
     mutating func conversations() async throws -> [ConversationView] {
         let members = group.members.map(\.id)
-        let mentioning = try await services.system.conversations(mentioning: group.whole.identifiers, heldBy: members)
+        var mentioning = try await services.system.conversations(mentioning: group.whole.identifiers, heldBy: members)
         var views: [ConversationView] = []
-        for id in named.union(mentioning).sorted() {
+        var remaining = named.union(mentioning).sorted()[...]
+        while let id = remaining.popFirst() {
             guard let view = try await ConversationRoutes.view(id, services),
                 // An integration can name any conversation in an event.
                 view.work.identification.customer.map(members.contains) ?? mentioning.contains(id),
                 admits(isUnverified: view.work.isUnverified, isVisible: access.sees(view.work.division))
             else { continue }
             views.append(view)
+            for task in view.work.tasks where view.work.identification.customer == nil {
+                if mentioning.insert(task).inserted, !named.contains(task) { remaining.append(task) }
+            }
         }
         return views
     }

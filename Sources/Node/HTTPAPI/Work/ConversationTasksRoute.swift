@@ -46,6 +46,11 @@ enum ConversationTasksRoute {
         return APIAnswer(200, ["items": .list(found.sorted { $0.0 < $1.0 }.compactMap(\.1))])
     }
 
+    static func requireCapacity(in source: ConversationView?) throws {
+        guard let source, source.work.tasks.count >= limit else { return }
+        throw Problem.invalid("/conversation", "already has \(limit) tasks; name the customer instead")
+    }
+
     /// Returns the conversation that a new item's body names, if the caller may read it.
     static func source(of request: APIRequest, _ services: APIServices) async throws -> ConversationView? {
         guard let id = request.body["conversation"]?.text else { return nil }

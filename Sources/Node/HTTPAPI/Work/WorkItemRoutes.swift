@@ -70,6 +70,7 @@ enum WorkItemRoutes {
             guard let type = centre.worktypes[worktype]?.document, principal.sees(division: type.division) else {
                 throw Problem.invalid("/worktype", "there is no worktype \"\(worktype)\"")
             }
+            try ConversationTasksRoute.requireCapacity(in: source)
             var input = WorkItemInput(request.body, of: type, by: principal, centre, services)
             var item = try input.newItem()
             item.details.conversation = source?.id
