@@ -126,17 +126,26 @@ extension TandemClient {
     }
 
     /// Returns the newest messages with a number above `after`, at most `limit` of them, oldest first.
+    ///
+    /// Use ``messageList(in:after:limit:)`` where it matters whether the cluster has lost some.
     public func messages(in conversation: String, after: Int = 0, limit: Int = 500) async throws -> [Message] {
+        try await messageList(in: conversation, after: after, limit: limit).items
+    }
+
+    /// Like ``messages(in:after:limit:)``, but also names what is lost.
+    public func messageList(in conversation: String, after: Int = 0, limit: Int = 500) async throws -> MessageList {
         var messages: [Message] = []
+        var unreadable: Set<String> = []
         var cursor: String?
         repeat {
             let page: Page<Message> = try await get(
                 ["conversations", conversation, "messages"],
                 query: ["after": "\(after)", "limit": "\(min(500, limit - messages.count))", "cursor": cursor])
             messages += page.items
+            unreadable.formUnion(page.unreadable ?? [])
             cursor = page.nextCursor
         } while cursor != nil && messages.count < limit
-        return messages.reversed()
+        return MessageList(items: messages.reversed(), unreadable: unreadable.sorted())
     }
 
     /// Returns how a service line receives customers now.

@@ -1,6 +1,7 @@
 """Journeys that are long enough to fill archive files."""
 
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 from support.api import Api
 
@@ -16,6 +17,13 @@ def long_journey(api: Api) -> str:
     with ThreadPoolExecutor(8) as pool:
         list(pool.map(lambda _: api.post(path, event), range(EVENTS)))
     return path
+
+
+def damage(file: Path) -> None:
+    """Flips a bit in the middle, which costs one block."""
+    content = bytearray(file.read_bytes())
+    content[len(content) // 2] ^= 1
+    file.write_bytes(content)
 
 
 def journey_length(api: Api, path: str) -> int | None:

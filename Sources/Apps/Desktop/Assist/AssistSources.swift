@@ -59,7 +59,9 @@ struct AgentTurn {
         return end.timeIntervalSince(segment.endedAt ?? end) < 1
     }
 
-    func messages() async throws -> [Message] { try await conversation.messages(upTo: segment, by: cluster, services) }
+    func messages() async throws -> MessageList {
+        try await conversation.messages(upTo: segment, by: cluster, services)
+    }
 }
 
 extension Conversation {
@@ -72,21 +74,24 @@ extension Conversation {
     }
 
     /// Leaves out the earlier conversations of a thread, and what followed the segment.
-    func messages(upTo segment: Segment, by cluster: TandemClient, _ services: Services) async throws -> [Message] {
-        let all = try await messages(after: 0, by: cluster, services)
-        guard !all.isEmpty else { return [] }
+    func messages(upTo segment: Segment, by cluster: TandemClient, _ services: Services) async throws -> MessageList {
+        var all = try await messages(after: 0, by: cluster, services)
+        guard !all.items.isEmpty else { return all }
         let opened = try await openedAt(services)
         let end = segment.endedAt ?? .distantFuture
         let start = end > opened ? opened : segment.connectedAt ?? opened
         // A call's last sentences are transcribed after its end.
         let grace: TimeInterval = isSpoken && state == "ended" ? 10 : 0
-        return all.filter { $0.time >= start && $0.time <= end + grace }
+        all.items.removeAll { $0.time < start || $0.time > end + grace }
+        return all
     }
 
     /// Includes the transcript of a call.
-    func messages(after number: Int, by cluster: TandemClient, _ services: Services) async throws -> [Message] {
-        let written = messageCount ?? 0 > number ? try await cluster.messages(in: id, after: number) : []
-        return isSpoken ? written + (try await SpokenMessages(services).messages(in: id, after: number)) : written
+    func messages(after number: Int, by cluster: TandemClient, _ services: Services) async throws -> MessageList {
+        var all =
+            messageCount ?? 0 > number ? try await cluster.messageList(in: id, after: number) : MessageList(items: [])
+        if isSpoken { all.items += try await SpokenMessages(services).messages(in: id, after: number) }
+        return all
     }
 }
 

@@ -51,9 +51,9 @@ struct Suggester {
         if turn.segment.state == "connected" {
             let all =
                 if let seen {
-                    try await turn.conversation.messages(after: seen, by: turn.cluster, sources.services)
+                    try await turn.conversation.messages(after: seen, by: turn.cluster, sources.services).items
                 } else {
-                    try await turn.messages()
+                    try await turn.messages().items
                 }
             newest = max(newest, all.last?.number ?? 0)
             let requests = all.filter {

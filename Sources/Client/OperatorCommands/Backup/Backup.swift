@@ -38,7 +38,7 @@ struct BackupCreate: AsyncParsableCommand {
             "\(file) has \(written.records) records, and \(keys) the keys of \(holders) customers and anonymous conversations. "
                 + "Keep them apart, and leave no other file of keys."
         )
-        let gaps = try BackupGaps(beside: file).warning(for: file)
+        let gaps = try BackupGaps(beside: file).failure(for: file, at: time)
         if written.hasApplications {
             let warning = encryption.identity == nil ? " It is not encrypted." : ""
             Console.say("\(file)\(ApplicationBackup.suffix) has the database and files.\(warning)")

@@ -4,6 +4,8 @@ import Foundation
 struct BackupGaps {
     static let suffix = ".unreadable"
     private static let shownLimit = 10
+    /// A lost journey file never returns. If it failed backups for longer, it would hide other failures.
+    private static let lostFileSeconds: TimeInterval = 7 * 86_400
 
     var ids: Set<String> = []
 
@@ -13,6 +15,17 @@ struct BackupGaps {
             return try PrivateFile.replace(path, with: Array(ids.sorted().map { $0 + "\n" }.joined().utf8))
         }
         if FileManager.default.fileExists(atPath: path) { try FileManager.default.removeItem(atPath: path) }
+    }
+
+    /// Returns the warning, unless the backup lacks only files that were lost over a week ago.
+    func failure(for backup: String, at now: Date) -> String? {
+        let isOld = ids.allSatisfy { id in
+            guard id.hasPrefix("journeys/"), let time = id.split(separator: "/").last.flatMap(TimeInterval.init) else {
+                return false
+            }
+            return now.timeIntervalSince1970 - time > Self.lostFileSeconds
+        }
+        return isOld ? nil : warning(for: backup)
     }
 
     /// Returns nil if the backup lacks nothing.

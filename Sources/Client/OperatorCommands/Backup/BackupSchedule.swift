@@ -82,7 +82,7 @@ struct BackupSchedule: AsyncParsableCommand {
             try remove("\(folder)/\(entry.name)")
             Console.say("\(entry.name) has expired and is deleted.")
         }
-        if let path = result.newest?.path, let gaps = try BackupGaps(beside: path).warning(for: path) {
+        if let path = result.newest?.path, let gaps = try BackupGaps(beside: path).failure(for: path, at: Date()) {
             throw CommandFailure(.failed, gaps)
         }
     }

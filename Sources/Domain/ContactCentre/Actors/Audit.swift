@@ -10,7 +10,7 @@ public distributed actor Audit: EntityActor {
 
     public init(actorSystem: TandemSystem) { self.actorSystem = actorSystem }
 
-    /// Appends an access to a customer's data, or a change of access rights.
+    /// Appends an access to a customer's data, a change of access rights, or a restored gap.
     public distributed func recordAccess(_ entry: AuditEntry) async throws {
         _ = try await send(.note(entry))
     }
@@ -30,4 +30,7 @@ extension TandemSystem {
 
     /// The trail of the applications' changes of rights.
     public var rightsChanges: Audit { activate(AuditState.rightsChanges) }
+
+    /// The trail of the gaps that restored backups had.
+    public var inheritedGaps: Audit { activate(AuditState.inheritedGaps) }
 }

@@ -8,6 +8,7 @@ import Routing
 /// Backups: reads a cluster's long-lived data page by page, and restores it to a new cluster. Keys are read separately.
 enum BackupRoutes {
     private static let path = "\(Route.base)/cluster/backups"
+    private static let gapKind = "gap"
     private static let places = PositionCursor(numbers: "0[0-4]0[01][0-9a-f]{32}")
     private static let cursor = Route.QueryParameter(
         name: "cursor", schema: .text(1...1_000), note: "The previous page's nextCursor.")
@@ -77,12 +78,36 @@ enum BackupRoutes {
         let reader = BackupReader(services.system) { try unreadable.add($0) }
         let (records, next) = try await reader.page(after: place ?? .start)
         // On the last page, because reading the others may have uncovered a gap.
-        if next == nil { for gap in try await services.node.archiveGaps() { try unreadable.add(gap) } }
+        let gaps = next == nil ? try await gapRecords(naming: unreadable, services) : []
         // Read after the records, since the version floor may have risen meanwhile.
         let format = services.node.format
-        let items = records.map { view($0, format) }
+        let items = records.map { view($0, format) } + gaps
         return try await page(
             items, format, next.map { PositionCursor.text($0.encoded) }, unreadable: unreadable.json, services)
+    }
+
+    /// Returns a record for each gap, whose content is the number of shards. Only the cluster's own gaps count as
+    /// unreadable, because it never had the data of an inherited one.
+    private static func gapRecords(
+        naming unreadable: UnreadableItems, _ services: APIServices
+    ) async throws -> [JSONValue] {
+        let own = try await services.node.archiveGaps()
+        for name in own { try unreadable.add(name) }
+        let inherited = try await InheritedGaps(services: services).load()
+        return (own.map { ($0, services.node.map.shardCount) } + inherited.map { ($0.gap.name, $0.shardCount) }).map {
+            [
+                "kind": .text(gapKind), "id": .text($0), "content": .text(Base64URL.encode(Array("\($1)".utf8))),
+                "format": .integer(Int64(FormatVersion.v25.rawValue)),
+            ]
+        }
+    }
+
+    private static func restoreGap(_ line: APIRequest, _ services: APIServices) async throws -> Bool {
+        try services.require(.v25, for: "a gap")
+        let content = String(decoding: Base64URL.decode(line.body["content"]?.text ?? "") ?? [], as: UTF8.self)
+        guard let count = UInt32(content), let gap = InheritedGap(name: line.body["id"]?.text ?? "", shardCount: count)
+        else { throw Problem.invalid("/id", "is not the name of a gap") }
+        return try await InheritedGaps(services: services).add(gap, by: line.principal.subject)
     }
 
     private static func readKeys(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
@@ -150,6 +175,7 @@ enum BackupRoutes {
         let forgotten = Set(try await services.system.erasures.recordKeysRead().erasures.flatMap(\.customers))
         let batch = LineBatch(thing: "a record", schema: .restoredRecord) { line in
             try requireFormat(of: line.body, services)
+            if line.body["kind"]?.text == gapKind { return (try await restoreGap(line, services) ? 201 : 200, nil) }
             let (record, keys) = try record(line.body)
             let gone = Problem.gone("Its customer was forgotten")
             if record.holder?.customer.map(forgotten.contains) ?? false { throw gone }

@@ -154,6 +154,8 @@ public struct APIServer: Service {
         defer { beats.cancel() }
         let maintenance = Task { await services.maintainTables() }
         defer { maintenance.cancel() }
+        let gaps = Task { await InheritedGaps(services: services).follow() }
+        defer { gaps.cancel() }
         let ending = Mutex<Task<Void, Never>?>(nil)
         try await withGracefulShutdownHandler {
             try await ServiceGroup(services: [server], logger: logger).run()

@@ -110,8 +110,10 @@ enum WorkItemRoutes {
         let (cursor, limit) = (try request.archiveCursor(), min(Paging(request).limit, historyPageLimit))
         let found = try await WorkItemAccess.find(request, services)
         let id = found.item.view.id
-        let page =
+        let (page, gaps) = try await ArchiveGaps.collect {
             found.record == nil ? [] : try await services.system.history(of: id, limit: limit + 1, before: cursor.place)
+        }
+        ArchiveGaps.report(gaps.filter { $0.time >= found.item.view.created })
         let items = page.prefix(limit).map { body(of: $0.entry, found.centre) }
         let next = page.count > limit ? ArchiveList.Cursor(place: page[limit - 1].place, key: "") : nil
         return .page(items, next, asOf: services.now)

@@ -101,6 +101,7 @@ extension ClusterNode {
     public func archived(
         _ limit: Int, of entity: EntityID, before place: ArchivePlace = .end
     ) async throws -> [ArchivedEntry] {
+        reportInheritedGaps(of: entity)
         let page = ArchivePage(entity, before: place, count: limit)
         return try await entries(.archived(page), of: settings.map.shard(of: entity))
     }
@@ -124,6 +125,7 @@ extension ClusterNode {
     public func archivedByLeader(
         _ limit: Int, of entity: EntityID, before place: ArchivePlace
     ) async throws -> [ArchivedEntry] {
+        reportInheritedGaps(of: entity)
         let page = ArchivePage(entity, before: place, count: limit)
         let shard = settings.map.shard(of: entity)
         guard let leader = leader(of: shard), let answer = try? await ask(.archivedByLeader(page), of: leader),

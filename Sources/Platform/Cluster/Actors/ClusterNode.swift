@@ -118,6 +118,7 @@ public final class ClusterNode: Sendable {
     let settling = Settling()
     let softLinks = Mutex(SoftLinks())
     let cachedFeedHeads = Mutex<(heads: EventPosition, time: Instant)?>(nil)
+    let inheritedGaps = Mutex<[InheritedGap]>([])
     private let links: Mutex<[NodeID: Set<LinkClass>]> = Mutex([:])
     let isStopped = Atomic<Bool>(false)
     private let isDraining = Atomic<Bool>(false)

@@ -3,7 +3,7 @@
 import pytest
 
 from support.events import bulky_conversation, has_feed_file, read_feed
-from support.lost_archives import EVENTS, FIRST_FILE, has_gap, journey_length, long_journey
+from support.lost_archives import EVENTS, FIRST_FILE, damage, has_gap, journey_length, long_journey
 from support.nodes import Nodes
 from support.waiting import until, until_equal
 
@@ -45,17 +45,16 @@ def fill_feed(nodes):
 
 
 def test_a_damaged_journey_file_loses_one_block_which_an_older_backup_restores(tmp_path):
-    older = tmp_path / "older"
+    older, newer = tmp_path / "older", tmp_path / "newer"
     older.mkdir()
+    newer.mkdir()
     with Nodes(1, shards=1) as nodes:
         api = nodes.apis["n1"]
         journey = long_journey(api)
         file = archive(nodes, "n1") / FIRST_FILE
         until(file.exists, "the file")
         nodes.backup("create", older)
-        content = bytearray(file.read_bytes())
-        content[len(content) // 2] ^= 1
-        file.write_bytes(content)
+        damage(file)
 
         until(lambda: has_gap(api, journey), "the replacement")
         left = journey_length(api, journey)
@@ -70,11 +69,23 @@ def test_a_damaged_journey_file_loses_one_block_which_an_older_backup_restores(t
         later = long_journey(api)
         assert (journey_length(api, later), named_gaps(api, later)) == (EVENTS, set())
 
-    with Nodes(1, shards=1) as nodes:
+    with Nodes(1, shards=2) as nodes:
+        api = nodes.apis["n1"]
         nodes.backup("restore", tmp_path, "--yes")
-        assert journey_length(nodes.apis["n1"], journey) == left
+        assert (journey_length(api, journey), named_gaps(api, journey)) == (left, {gap})
+        assert api.get(journey.replace("/journey", "/report"))["isWhole"] is False
+        assert named_gaps(api, f"/customers/{api.post('/customers', {'name': 'Bo'})['id']}/journey") == set()
+        nodes.kill("n1")
+        nodes.start("n1")
+        until_equal(lambda: named_gaps(api, journey), {gap})
+        nodes.backup("create", newer)
+
+    with Nodes(1, shards=1) as nodes:
+        api = nodes.apis["n1"]
+        nodes.backup("restore", newer, "--yes")
+        assert named_gaps(api, journey) == {gap}
         nodes.backup("restore", older, "--yes")
-        assert journey_length(nodes.apis["n1"], journey) == EVENTS
+        assert journey_length(api, journey) == EVENTS
 
 
 def test_a_transcript_names_the_messages_that_it_lacks_also_after_a_restore(tmp_path):
@@ -87,9 +98,7 @@ def test_a_transcript_names_the_messages_that_it_lacks_also_after_a_restore(tmp_
         file = archive(nodes, "n1") / FIRST_FILE
         until(file.exists, "the file")
         assert named_gaps(api, path) == set()
-        content = bytearray(file.read_bytes())
-        content[len(content) // 2] ^= 1
-        file.write_bytes(content)
+        damage(file)
 
         def read_all(api):
             return api.request("GET", path, params={"limit": 200})

@@ -153,3 +153,7 @@ def test_a_backup_with_a_gap_is_kept_and_reported_and_the_last_whole_one_does_no
             shutil.copy(gaps, folder / "a" / f"{name}.unreadable")
         assert "No backup is due" in run(stack, folder, "a", status=1)
         assert {path.name for path in folder.glob("a/tandem-*.age")} == {OLD, *KEPT[::2], gaps.stem}
+
+        path, _, seconds = gap.rpartition("/")
+        gaps.write_text(f"{path}/{int(seconds) - 8 * 86_400}\n")
+        assert "No backup is due" in run(stack, folder, "a")

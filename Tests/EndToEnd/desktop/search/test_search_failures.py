@@ -3,7 +3,7 @@
 from support.conversation_search import found, rebuild_index, search, wait_for_found
 from support.feed import sql
 from support.fixtures import own_stack
-from support.lost_archives import FIRST_FILE
+from support.lost_archives import FIRST_FILE, damage
 from support.waiting import until, until_equal
 
 stack = own_stack(test_clock=True)
@@ -12,9 +12,7 @@ stack = own_stack(test_clock=True)
 def test_a_conversation_with_lost_messages_is_found_by_the_others_and_is_marked(stack, centre, other_centre, quality):
     id = quality.play("The first word is aardvark", *["x" * 3000] * 120, "The last word is zebra")
     [file] = until(lambda: list(stack.directory.rglob(FIRST_FILE)), "the archive file")
-    content = bytearray(file.read_bytes())
-    content[len(content) // 2] ^= 1
-    file.write_bytes(content)
+    damage(file)
     path = f"/conversations/{id}/messages?limit=200"
     until(lambda: "unreadable" in centre.admin.request("GET", path).json(), "the gap")
 

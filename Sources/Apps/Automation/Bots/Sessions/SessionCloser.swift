@@ -59,16 +59,17 @@ struct SessionCloser: FeedConsumer {
             var suggested: String?
             if bot.summary, conversation?.isErased == false {
                 // A thread can have older conversations, and a request can have opened this one.
-                let messages = try await cluster.messages(in: id).filter {
-                    $0.time > session.startedAt - 60 && $0.time <= lease?.releasedAt ?? .distantFuture
+                var messages = try await cluster.messageList(in: id)
+                messages.items.removeAll {
+                    $0.time <= session.startedAt - 60 || $0.time > lease?.releasedAt ?? .distantFuture
                 }
                 let provider = try await runner.knowledge.providers.document(bot.provider, usableIn: bot.division)
                 let routine = [
                     bot.texts.handOver, bot.texts.resume, bot.texts.notUnderstood, bot.texts.unknown, bot.texts.invalid,
                     bot.texts.cancelled,
                 ]
-                let writer = SummaryWriter(
-                    messages.filter { !routine.contains($0.text) }, responder: "system", name: "Bot")
+                messages.items.removeAll { routine.contains($0.text) }
+                let writer = SummaryWriter(messages, responder: "system", name: "Bot")
                 let written = await writer.write(
                     with: provider.map { ModelClient($0, services) },
                     codes: Dictionary(uniqueKeysWithValues: bot.wrapUpCodes.map { ($0, $0) }))

@@ -56,7 +56,13 @@ struct Analysis {
         if transcript.lines.isEmpty { transcript.lines = lines(live, in: conversation, isSpoken: true) }
         let written = try await conversation.messages(
             from: interaction.startedAt - 0.001, to: interaction.endedAt, stores)
-        transcript.lines += lines(written, in: conversation, isSpoken: false)
+        transcript.lines += lines(written.items, in: conversation, isSpoken: false)
+        if !written.unreadable.isEmpty {
+            let start = min(interaction.startedAt, transcript.lines.map(\.time).min() ?? .distantFuture)
+            transcript.lines.insert(
+                TranscriptLine(.system, time: start, text: "Some messages are lost, so this transcript is incomplete."),
+                at: 0)
+        }
         var size = 0
         transcript.lines = transcript.lines.sorted { $0.time < $1.time }.prefix(Self.lineLimit).prefix {
             size += $0.text.utf8.count

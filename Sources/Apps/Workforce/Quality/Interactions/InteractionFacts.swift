@@ -27,7 +27,7 @@ struct InteractionFacts {
         // Only these cases need the messages.
         let messages =
             segments.isEmpty || previous != nil
-            ? try await conversation.messages(from: previous ?? .distantPast, to: end, stores) : []
+            ? try await conversation.messages(from: previous ?? .distantPast, to: end, stores).items : []
         hasCustomerMessage = messages.contains { $0.from == "customer" }
         began =
             previous == nil
@@ -77,14 +77,10 @@ extension Conversation {
     private static let messageLimit = 10_000
 
     /// Returns the cluster's messages after one time, up to another.
-    func messages(from start: Date, to end: Date, _ stores: QualityStores) async throws -> [Message] {
-        var all: [Message] = []
-        var cursor: Int = 0
-        while cursor < min(messageCount ?? 0, Self.messageLimit) {
-            let page = try await stores.cluster.messages(in: id, after: cursor)
-            all += page.filter { $0.time > start && $0.time <= end }
-            cursor = page.last.flatMap { $0.time <= end ? $0.number : nil } ?? .max
-        }
+    func messages(from start: Date, to end: Date, _ stores: QualityStores) async throws -> MessageList {
+        guard messageCount ?? 0 > 0 else { return MessageList(items: []) }
+        var all = try await stores.cluster.messageList(in: id, limit: Self.messageLimit)
+        all.items.removeAll { $0.time <= start || $0.time > end }
         return all
     }
 }
