@@ -182,7 +182,8 @@ public struct Decision<E: Entity>: Sendable {
     public var outgoing: [Outgoing]
     public var notices: [Notice]
     public var archived: [Archived]
-    /// Whether to drop the entity's cached replies, because they contain data that is being erased.
+    /// Whether to drop the entity's cached replies, because they contain data that is being erased. Its
+    /// ``Entity/replyRevision`` can replace them instead.
     public var erasesCachedReplies: Bool
 
     @inlinable public init(
@@ -246,6 +247,9 @@ public protocol Entity: Sendable {
     static var evictsWhenIdle: Bool { get }
     /// The ``Lifetime/dependencies`` of an idle entity on disk, or nil while it must stay in memory.
     var idleDependencies: [EntityID]? { get }
+    /// Rewrites a cached reply after a decision with ``Decision/erasesCachedReplies``, so that a retry still has no
+    /// second effect. Nil drops all replies.
+    var replyRevision: ((Command.Reply) -> Command.Reply)? { get }
     init(key: String)
     static func freshSoft() -> Soft
 
@@ -311,6 +315,7 @@ extension Entity {
     public var lifetime: Lifetime? { nil }
     public static var evictsWhenIdle: Bool { false }
     public var idleDependencies: [EntityID]? { nil }
+    public var replyRevision: ((Command.Reply) -> Command.Reply)? { nil }
     /// Short enough that a person who watches the events notices no delay.
     public static var batchDelay: TimeSpan { .milliseconds(20) }
 }

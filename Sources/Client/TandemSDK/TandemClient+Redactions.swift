@@ -10,6 +10,8 @@ public struct Redaction: Decodable, Sendable {
     public let message: Int?
     /// The position among the message's attachments. Nil if its text is affected.
     public let file: Int?
+    /// `text` if the message's files stay, or `passage` if the rest of its text stays too.
+    public let only: String?
     /// Instead of a message: something that an application stores, as `note/ID`.
     public let record: String?
     public let time: Date

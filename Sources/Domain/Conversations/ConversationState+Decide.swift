@@ -37,7 +37,7 @@ package struct ConversationTurn {
         linkDependents(since: before)
         return Decision(
             reply, events: events, after: state, outgoing: outgoing, notices: notices, archived: archived,
-            erasesCachedReplies: events.contains { if case .erased = $0 { true } else { false } })
+            erasesCachedReplies: events.contains(where: \.outdatesCachedReplies))
     }
 
     package mutating func take(_ command: ConversationCommand) -> ConversationReply {

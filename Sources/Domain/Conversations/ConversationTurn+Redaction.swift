@@ -94,3 +94,28 @@ extension ConversationTurn {
         outgoing.append(.logged(command, to: ErasureState.id.key))
     }
 }
+
+extension ConversationEvent {
+    var outdatesCachedReplies: Bool {
+        switch self {
+        case .erased, .redacted(.finished): true
+        default: false
+        }
+    }
+}
+
+extension ConversationState {
+    /// A cached view has the attributes, notes and transcript key of its time, so a redaction replaces it with the
+    /// current one. The other replies must stay: without them, a retry would post its message again.
+    public var replyRevision: ((ConversationReply) -> ConversationReply)? {
+        guard let work, !isErased else { return nil }
+        let current = ConversationView(self, work: work)
+        return { reply in
+            switch reply {
+            case .created(_, let isNew): .created(current, isNew: isNew)
+            case .view: .view(current)
+            default: reply
+            }
+        }
+    }
+}

@@ -24,11 +24,17 @@ public struct AssembledNode: Sendable {
     private let configuration: NodeConfiguration
     private let credentials: Credentials
     private let hasTestClock: Bool
+    private let backups: String?
     private let logger: Logger
 
-    /// - Parameter testClock: lets an administrator move the time forward (docs/contributor/test-clock.md).
-    public init(_ configuration: NodeConfiguration, _ credentials: Credentials, testClock: Bool = false, logger: Logger)
-    {
+    /// - Parameters:
+    ///   - testClock: lets an administrator move the time forward (docs/contributor/test-clock.md).
+    ///   - backups: the machine's folder of backups.
+    public init(
+        _ configuration: NodeConfiguration, _ credentials: Credentials, testClock: Bool = false, backups: String? = nil,
+        logger: Logger
+    ) {
+        self.backups = backups
         hasTestClock = testClock
         self.configuration = configuration
         self.credentials = credentials
@@ -277,6 +283,17 @@ public struct AssembledNode: Sendable {
             }
             logger.info("the data directory now has format \(format) (version floor \(format.floor))")
             return true
+        }
+        guard let notes = backups.map(BackupNotes.init) else { return }
+        let writer = DispatchQueue(label: "backup-notes")
+        node.storeBackupNote = { [logger] note, complete in
+            writer.async {
+                do { try notes.add(note) } catch {
+                    logger.error("a redaction cannot be stored beside the backups: \(error)")
+                    return complete(false)
+                }
+                complete(true)
+            }
         }
     }
 

@@ -19,6 +19,8 @@ struct TandemNode: AsyncParsableCommand {
             """, version: AssembledNode.version)
 
     @Option(name: .customLong("config"), help: "The node's configuration file (YAML).") var file: String
+    @Option(help: "This machine's folder of backups. If it exists, each redaction is recorded there for restores.")
+    var backups: String?
     @Flag(help: "Check the configuration and the files that it names, say what is wrong, and end.") var check = false
     @Flag(help: "For tests: let an administrator move the time forward. Needs tokens.developmentKey.")
     var testClock = false
@@ -48,7 +50,8 @@ struct TandemNode: AsyncParsableCommand {
             logger.notice("jemalloc has no background threads, so freed memory returns to the system late")
         }
         SchedulingPolicy.preferThroughput()
-        try await AssembledNode(configuration, credentials, testClock: testClock, logger: logger).run()
+        try await AssembledNode(configuration, credentials, testClock: testClock, backups: backups, logger: logger)
+            .run()
     }
 
     private func readConfiguration() throws -> NodeConfiguration {

@@ -105,7 +105,7 @@ struct BackupSchedule: AsyncParsableCommand {
     }
 
     private func writeKeys(_ backups: BackupWriter) async throws -> JSONValue {
-        let written = try await backups.writeKeys(keyFile)
+        let written = try await backups.writeKeys(keyFile, notesBeside: "\(folder)/keys.age")
         if let obstacle = written.obstacle { throw CommandFailure(.failed, obstacle) }
         return written.lastErasure
     }

@@ -117,7 +117,8 @@ struct BackupWriter {
         return written.holders
     }
 
-    func writeKeys(_ path: String) async throws -> WrittenKeys {
+    /// - Parameter backup: a file in the folder whose notes of redactions move into the key file. By default, `path`.
+    func writeKeys(_ path: String, notesBeside backup: String? = nil) async throws -> WrittenKeys {
         // Without the lock, two concurrent runs could leave the older keys in the file.
         let lock = try PrivateFile.lockFolder(of: path)
         defer { try? lock.close() }
@@ -128,6 +129,8 @@ struct BackupWriter {
             digests.take($0)
             redactions.take($0)
         }
+        // A damaged note must not stop the key file, which gets the cluster's redactions anyway.
+        let notes = (try? redactions.takeNotes(beside: backup ?? path)) ?? []
         var obstacle: String?
         let (count, first) = try await write(path, .keys, of: "backups/keys") { page in
             obstacle = try await digests.download(from: client)
@@ -135,6 +138,7 @@ struct BackupWriter {
             try await redactions.download(from: client)
             return digests.records + redactions.records
         }
+        for note in notes { unlink(note) }
         return WrittenKeys(
             holders: count, lastErasure: first["lastErasure"] ?? .null,
             obstacle: obstacle.map { "\(path) lacks the newest erased addresses, so erasures still wait for it: \($0)" }

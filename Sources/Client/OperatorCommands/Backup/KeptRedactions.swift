@@ -1,6 +1,7 @@
 import APIClient
 import Foundation
 import JSONDocuments
+import NodeIO
 
 /// The cluster's redactions. They travel in the key file, so that a restore can repeat those after its backup.
 ///
@@ -18,6 +19,27 @@ struct KeptRedactions {
 
     /// Takes a line of the key file, if it is a redaction.
     mutating func take(_ line: JSONValue) { if let record = line[Self.field] { add(record) } }
+
+    /// Adds those that a node has recorded in the folder of this file since its last key file.
+    /// - Returns: the paths of the notes.
+    @discardableResult
+    mutating func takeNotes(beside file: String) throws -> [String] {
+        let folder = URL(fileURLWithPath: file).deletingLastPathComponent().path
+        let notes: [String: [UInt8]]
+        do { notes = try BackupNotes(in: folder).all() } catch {
+            throw CommandFailure(.failed, "The newest redactions in \(folder) cannot be read: \(error)")
+        }
+        for (path, note) in notes {
+            for line in note.split(separator: UInt8(ascii: "\n")) {
+                guard let record = try? JSONValue(json: Array(line)), record["kind"]?.shown == Self.field else {
+                    throw CommandFailure(
+                        .failed, "\(path) is damaged. Use another machine's copy, or delete it to go on without it.")
+                }
+                add(record)
+            }
+        }
+        return Array(notes.keys)
+    }
 
     /// Adds those that the cluster has now.
     mutating func download(from client: APIClient) async throws {

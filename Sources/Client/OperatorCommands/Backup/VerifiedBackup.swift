@@ -20,6 +20,8 @@ struct VerifiedBackup {
         var keys: [String: JSONValue] = [:]
         var digests = ErasureDigests()
         var redactions = KeptRedactions()
+        // Before the key file, which has every note that a concurrent run deletes.
+        for path in [file, keyFile] { try redactions.takeNotes(beside: path) }
         let keysHeader = try await BackupFile.read(keyFile, .keys, identity: identity) { record in
             if let holder = RestoreRun.holder(of: record) { keys[holder] = record["keys"] }
             digests.take(record)

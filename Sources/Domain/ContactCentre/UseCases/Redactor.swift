@@ -41,6 +41,11 @@ public struct Redactor: Sendable {
         try await perform(.begin(part), on: id)
     }
 
+    /// Hides parts from readers, and leaves the copy to the caller's next redaction, or else to ``ErasureDriver``.
+    public func hide(_ parts: [Redaction.Part], of id: ConversationID) async throws {
+        for part in parts { _ = try await begin(.begin(part), on: id) }
+    }
+
     /// Returns the next conversations that have redactions, in order of their ids, and the cursor of the rest.
     public func conversations(after cursor: String, limit: Int) async throws -> ([ConversationView], next: String?) {
         guard system.node.format >= .v25 else { return ([], nil) }
@@ -57,11 +62,15 @@ public struct Redactor: Sendable {
     }
 
     func perform(_ command: RedactionCommand, on id: ConversationID) async throws -> ConversationView {
+        let view = try await begin(command, on: id)
+        // The part is hidden already, and the driver repeats a failed copy.
+        if view.transcript?.resealing != nil { try? await finish(id) }
+        return view
+    }
+
+    private func begin(_ command: RedactionCommand, on id: ConversationID) async throws -> ConversationView {
         switch try await system.conversation(id).redact(command) {
-        case .view(let view):
-            // The part is hidden already, and the driver repeats a failed copy.
-            if view.transcript?.resealing != nil { try? await finish(id) }
-            return view
+        case .view(let view): return view
         case .crowded: throw Refusal.tooMany
         default: throw Refusal.unknown
         }

@@ -11,19 +11,31 @@ public struct Redaction: Sendable, Equatable, WireValue {  // wire: since=25
         case span(UInt64, start: UInt32, length: UInt32)  // wire: tag=2 0.as=varint
         /// Something that an application stores, such as a note. The cluster only remembers its name.
         case record(String)  // wire: tag=3
+        /// A message's text, buttons and cards. Its files stay.
+        case text(UInt64)  // wire: tag=4 0.as=varint
 
         /// The number of its message.
         public var number: UInt64? {
             switch self {
-            case .message(let number), .file(let number, _), .span(let number, _, _): number
+            case .message(let number), .file(let number, _), .span(let number, _, _), .text(let number): number
             case .record: nil
+            }
+        }
+
+        /// The API's name for a part that is all or some of a message's text.
+        public var only: String? {
+            switch self {
+            case .text: "text"
+            case .span: "passage"
+            case .message, .file, .record: nil
             }
         }
 
         /// Its description in events and in the audit.
         public var noticeFields: [Notice.Pair] {
             switch self {
-            case .message(let number), .span(let number, _, _): [.init("number", .number(Double(number)))]
+            case .message(let number), .span(let number, _, _), .text(let number):
+                [.init("number", .number(Double(number)))] + (only.map { [.init("only", .text($0))] } ?? [])
             case .file(let number, let index):
                 [.init("number", .number(Double(number))), .init("file", .number(Double(index)))]
             case .record(let name): [.init("record", .text(name))]
@@ -101,11 +113,12 @@ extension MessageContent {
         switch part {
         case .record: return self
         case .message: return Self(from: sender, Redaction.placeholder, attachments: attachments.map(\.redacted))
+        case .text: return Self(from: sender, Redaction.placeholder, attachments: attachments)
         case .file(_, let index):
             if Int(index) < attachments.count { attachments[Int(index)] = attachments[Int(index)].redacted }
         case .span(_, let start, let length):
             let hidden = Int(start)..<Int(start) + Int(length)
-            let scalars = text.unicodeScalars.enumerated().map { hidden.contains($0) ? "•" : $1 }
+            let scalars = text.unicodeScalars.enumerated().map { hidden.contains($0) && $1 != "\n" ? "•" : $1 }
             text = String(String.UnicodeScalarView(scalars))
         }
         var changed = Self(from: sender, text, attachments: attachments)

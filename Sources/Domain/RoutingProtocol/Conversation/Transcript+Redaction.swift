@@ -1,17 +1,22 @@
 package import Primitives
 
 extension Transcript {
-    /// Whether the whole message is redacted.
-    public func isRedacted(_ number: UInt64) -> Bool { redactions.contains { $0.part == .message(number) } }
+    /// Whether the message's whole text is redacted.
+    public func isRedacted(_ number: UInt64) -> Bool {
+        redactions.contains { $0.part == .message(number) || $0.part == .text(number) }
+    }
 
     /// Whether the archive can have copies of the messages under keys that are gone.
     public var hasOldCopies: Bool { redactions.contains { $0.part.number != nil } }
 
     func withoutRedactedParts(_ message: PostedMessage) -> PostedMessage {
         guard !redactions.isEmpty else { return message }
-        let parts =
-            isRedacted(message.number)
-            ? [.message(message.number)] : redactions.map(\.part).filter { $0.number == message.number }
+        let isWhole = isRedacted(message.number)
+        // A span must not change the placeholder.
+        let parts = redactions.map(\.part).filter { part in
+            guard part.number == message.number else { return false }
+            return if case .span = part { !isWhole } else { true }
+        }
         return PostedMessage(message.number, at: message.time, parts.reduce(message.content) { $0.without($1) })
     }
 

@@ -35,6 +35,9 @@ extension Redaction.Part {
         case .record(let value0):
             writer.write(3 as UInt8)
             writer.write(value0)
+        case .text(let value0):
+            writer.write(4 as UInt8)
+            writer.writeVariable(value0)
         }
     }
 
@@ -48,6 +51,7 @@ extension Redaction.Part {
                 start: try reader.read(UInt32.self),
                 length: try reader.read(UInt32.self))
         case 3: self = .record(try reader.readString())
+        case 4: self = .text(try reader.readVariable())
         case let tag: throw .unknownTag("redaction part", Int(tag))
         }
     }

@@ -121,6 +121,7 @@ struct Counted<E: Entity>: Entity {
     var largeState: LargeState? { state.largeState }
     var lifetime: Lifetime? { state.lifetime }
     var idleDependencies: [EntityID]? { state.idleDependencies }
+    var replyRevision: ((Command.Reply) -> Command.Reply)? { state.replyRevision }
 
     init(key: String) { self.init(key, E(key: key)) }
 

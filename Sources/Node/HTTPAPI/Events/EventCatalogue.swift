@@ -95,7 +95,7 @@ enum EventCatalogue {
             "conversation.deliveryChanged", "firstNumber number state",
             "Delivery states changed in this range of messages."
         ),
-        ("conversation.redacted", "number? file? record?", "A message, a file or a record was redacted."),
+        ("conversation.redacted", "number? file? only? record?", "A message, a file or a record was redacted."),
         ("conversation.messageAsked", "queue", "The customer is to be asked to leave a message."),
         ("conversation.interactionAdded", "interaction agent", "A second medium was added."),
         ("conversation.callbackAgreed", "", "Waiting became a callback."),

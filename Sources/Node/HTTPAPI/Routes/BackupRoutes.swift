@@ -159,7 +159,7 @@ enum BackupRoutes {
             ]))
     }
 
-    private static func view(_ record: BackupRecord, _ format: FormatVersion) -> JSONValue {
+    static func view(_ record: BackupRecord, _ format: FormatVersion) -> JSONValue {
         .fields([
             "kind": .text(record.kind.rawValue), "id": .text(record.id),
             "customer": record.holder?.customer.map { .text($0.key) },

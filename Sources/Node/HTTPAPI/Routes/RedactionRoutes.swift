@@ -22,12 +22,18 @@ enum RedactionRoutes {
             "Instead of a message: something that an application stores, as note/ID or spoken/NUMBER."),
     ]
     private static let redaction = Schema.object(
-        "Redaction", [.required("conversation", .identifier)] + parts + [.required("time", .time)])
+        "Redaction",
+        [.required("conversation", .identifier)] + parts + [
+            .optional("only", .choice(["text", "passage"]), "A passage is a quotation or a card's security code."),
+            .required("time", .time),
+        ])
+    private static let input = Schema.object(
+        "RedactionInput", parts + [.optional("only", .choice(["text"]), "Keeps the message's files.")])
 
     static let routes: [Route] = [
         Route(
             method: "POST", template: path, summary: "Redact a message or a file for good",
-            roles: officers + [.agent], body: .json(.object("RedactionInput", parts)),
+            roles: officers + [.agent], body: .json(input),
             answers: [.init(status: 200, note: "It is redacted. A repetition changes nothing.", schema: redaction)],
             handler: redact),
         Route(
@@ -52,15 +58,19 @@ enum RedactionRoutes {
                 try await requireExisting(part, in: view, services)
                 try await redactor.requireNoHold(on: view.id)
                 try await audit(part, of: view.id, request, services)
+                if let number = part.number, part == .message(number) || part == .text(number) {
+                    try await redactQuotations(of: number, in: view, services)
+                }
             }
-            let time = try await redactor.redact(part, of: view.id).transcript?.redactions.first { $0.part == part }?
-                .time
+            let redacted = try await redactor.redact(part, of: view.id)
+            try await secureAgainstRestores(redacted, services)
+            let time = redacted.transcript?.redactions.first { $0.part == part }?.time
             return APIAnswer(200, body(Redaction(part, at: time ?? services.now), of: view.id))
         } catch let refusal as Redactor.Refusal {
             switch refusal {
             case .unknown: throw Problem.conflict("The conversation was erased")
             case .legalHold: throw Problem.conflict("The customer is under a legal hold, so nothing can be redacted")
-            case .tooMany: throw Problem.conflict("The conversation has \(Redaction.limit) redactions already")
+            case .tooMany: throw Problem.conflict("The conversation is at its limit of \(Redaction.limit) redactions")
             }
         }
     }
@@ -72,8 +82,12 @@ enum RedactionRoutes {
     }
 
     private static func part(in body: JSONValue) throws(Problem) -> Redaction.Part {
-        switch (body["message"]?.integer, body["file"]?.integer, body["record"]?.text) {
-        case (let number?, nil, nil): .message(UInt64(number))
+        let isText = body["only"]?.text != nil
+        guard !isText || (body["file"]?.integer == nil && body["record"]?.text == nil) else {
+            throw .invalid("/only", "is not allowed with file or record")
+        }
+        return switch (body["message"]?.integer, body["file"]?.integer, body["record"]?.text) {
+        case (let number?, nil, nil): isText ? .text(UInt64(number)) : .message(UInt64(number))
         case (let number?, let index?, nil): .file(UInt64(number), index: UInt8(index))
         case (nil, nil, let name?) where name.wholeMatch(of: /[a-z]+\/[A-Za-z0-9_-]+/) != nil: .record(name)
         case (nil, nil, _?): throw .invalid("/record", "must be a kind and an id, such as note/7")
@@ -138,7 +152,8 @@ enum RedactionRoutes {
         if case .record(let name) = redaction.part { record = .text(name) }
         return .fields([
             "conversation": .text(id.key), "message": redaction.part.number.map { .integer(Int64(clamping: $0)) },
-            "file": file, "record": record, "time": .time(redaction.time),
+            "file": file, "only": redaction.part.only.map(JSONValue.text), "record": record,
+            "time": .time(redaction.time),
         ])
     }
 }

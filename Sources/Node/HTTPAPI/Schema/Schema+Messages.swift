@@ -94,7 +94,7 @@ extension Schema {
             .optional(
                 "delivery", .object("MessageDelivery", [.required("state", deliveryState), failureReason]),
                 "Present on messages to the customer."),
-            .optional("redacted", .flag, "The text and files are placeholders."),
+            .optional("redacted", .flag, "The text is a placeholder. Each file has its own flag."),
         ])
 
     static let transcript = Schema.object(

@@ -91,7 +91,9 @@ enum CardMasking {
             do {
                 try await redactor.requireNoHold(on: id)
                 try await RedactionRoutes.audit(part, of: id, request, services)
-                _ = try await redactor.redact(part, of: id)
+                let redacted = try await redactor.redact(part, of: id)
+                // A node that cannot write has logged the cause.
+                try? await RedactionRoutes.secureAgainstRestores(redacted, services)
             } catch is Redactor.Refusal {
                 return
             } catch {

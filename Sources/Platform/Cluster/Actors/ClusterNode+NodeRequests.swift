@@ -44,6 +44,13 @@ extension ClusterNode {
         return try reader.readFlag()
     }
 
+    /// Makes a node store a note beside its machine's backups, if there are any. Returns false if that has failed.
+    /// - Throws: ``CallError`` if there is no connection, or no reply in time.
+    public func storeBesideBackups(_ note: [UInt8], on peer: NodeID) async throws -> Bool {
+        var reader = ByteReader(try await ask(.backupNote(note), of: peer))
+        return try reader.readFlag()
+    }
+
     func ask(_ question: NodeRequest, of peer: NodeID) async throws -> [UInt8] {
         try await withCheckedThrowingContinuation { continuation in
             ask(question, of: peer) { continuation.resume(with: $0.mapError { $0 as any Error }) }
@@ -106,6 +113,7 @@ extension ClusterNode {
             if let shard = directory[entity] { writer.write(shard.number) }
             respond(writer.bytes)
         case .pinUsedIDs(let shard): pinUsedIDs(of: shard) { respond(Self.flag($0)) }
+        case .backupNote(let note): settings.storeBackupNote(note) { respond(Self.flag($0)) }
         case .map(let epoch):
             let map = map
             writer.write(map.epoch > epoch ? map : nil)

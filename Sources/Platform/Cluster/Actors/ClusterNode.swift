@@ -27,6 +27,8 @@ public final class ClusterNode: Sendable {
         public var storedFormat = FormatVersion.oldest
         /// Durably records a newer format in the data directory. If it fails, it returns false and must end the node.
         public var storeFormat: @Sendable (FormatVersion) -> Bool = { _ in true }
+        /// Durably stores a note beside the machine's backups, without blocking, and reports whether that succeeded.
+        public var storeBackupNote: @Sendable ([UInt8], @escaping @Sendable (Bool) -> Void) -> Void = { $1(true) }
         /// The format at which this node founds a cluster, if it is newer than that of `map` and the founders support
         /// it.
         public var foundingFormat = FormatVersion.oldest

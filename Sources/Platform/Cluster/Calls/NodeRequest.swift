@@ -45,6 +45,8 @@ enum NodeRequest: WireValue, Equatable {
     case directoryEntry(EntityID)
     /// Pins the queues and agents that a shard has used. The reply is a flag: whether that is complete. Format 25.
     case pinUsedIDs(ShardID)
+    /// Stores these bytes beside the machine's backups. The reply is a flag: false if that has failed. Format 25.
+    case backupNote([UInt8])
 
     private var firstFormat: FormatVersion {
         switch self {
@@ -53,7 +55,7 @@ enum NodeRequest: WireValue, Equatable {
             .v23
         case .feedHeads, .feed: .v24
         case .historyEntry(_, _, let isIdle): isIdle ? .v25 : .v24
-        case .heldMessages, .salvage, .remains, .gaps, .softReceipt, .directoryEntry, .pinUsedIDs: .v25
+        case .heldMessages, .salvage, .remains, .gaps, .softReceipt, .directoryEntry, .pinUsedIDs, .backupNote: .v25
         }
     }
 
@@ -123,6 +125,9 @@ enum NodeRequest: WireValue, Equatable {
         case .pinUsedIDs(let shard):
             writer.write(UInt8(42))
             writer.write(shard.number)
+        case .backupNote(let note):
+            writer.write(UInt8(43))
+            writer.write(bytes: note)
         }
     }
 
@@ -157,6 +162,7 @@ enum NodeRequest: WireValue, Equatable {
             self = .softReceipt(first..<max(first, end), sender: NodeID(try reader.readString()))
         case 41: self = .directoryEntry(try reader.read())
         case 42: self = .pinUsedIDs(ShardID(try reader.read(UInt32.self)))
+        case 43: self = .backupNote(try reader.readBytes())
         case let tag: throw .unknownTag("question to a node", Int(tag))
         }
     }

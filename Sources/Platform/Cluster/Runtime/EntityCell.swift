@@ -41,6 +41,9 @@ struct EntityCell {
     /// Applies the events of a committed record that another leader decided.
     func replay(_ events: [UInt8], at time: Instant) throws(WireError) { try kind.replay(storage, events, time) }
 
+    /// Rewrites an encoded reply for the state after the last decision. It returns nil for one that must be dropped.
+    var replyRevision: (([UInt8]) -> [UInt8]?)? { kind.replyRevision(storage) }
+
     var nextDue: Instant? { kind.nextDue(storage) }
 
     /// The encoding of the committed state.

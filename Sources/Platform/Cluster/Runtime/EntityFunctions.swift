@@ -70,6 +70,7 @@ public import Primitives
     let isBorn: @Sendable (AnyObject) -> Bool
     let isInProgress: @Sendable (AnyObject) -> Bool
     let committed: @Sendable (AnyObject) -> any Entity
+    let replyRevision: @Sendable (AnyObject) -> (([UInt8]) -> [UInt8]?)?
 
     @usableFromInline init(
         method: UInt16, isLogged: Bool, passivates: Bool, hasPacedTimers: Bool, batchDelay: TimeSpan,
@@ -86,7 +87,8 @@ public import Primitives
         restore: @escaping @Sendable (AnyObject, String, [UInt8]) throws(WireError) -> Void,
         nextDue: @escaping @Sendable (AnyObject) -> Instant?, hasHistory: @escaping @Sendable (AnyObject) -> Bool,
         isBorn: @escaping @Sendable (AnyObject) -> Bool, isInProgress: @escaping @Sendable (AnyObject) -> Bool,
-        committed: @escaping @Sendable (AnyObject) -> any Entity
+        committed: @escaping @Sendable (AnyObject) -> any Entity,
+        replyRevision: @escaping @Sendable (AnyObject) -> (([UInt8]) -> [UInt8]?)?
     ) {
         self.method = method
         self.isLogged = isLogged
@@ -111,6 +113,7 @@ public import Primitives
         self.isBorn = isBorn
         self.isInProgress = isInProgress
         self.committed = committed
+        self.replyRevision = replyRevision
     }
 
     func cell(key: String) -> EntityCell { EntityCell(kind: self, storage: make(key)) }
@@ -153,6 +156,7 @@ extension EntityFunctions {
             hasHistory: { unsafeDowncast($0, to: EntityStorage<E>.self).hasHistory },
             isBorn: { unsafeDowncast($0, to: EntityStorage<E>.self).isBorn },
             isInProgress: { unsafeDowncast($0, to: EntityStorage<E>.self).isInProgress },
-            committed: { unsafeDowncast($0, to: EntityStorage<E>.self).state })
+            committed: { unsafeDowncast($0, to: EntityStorage<E>.self).state },
+            replyRevision: { unsafeDowncast($0, to: EntityStorage<E>.self).replyRevision })
     }
 }

@@ -109,6 +109,12 @@ public import Primitives
         )
     }
 
+    /// The ``Entity/replyRevision`` of the state after the staged events, for encoded replies.
+    @usableFromInline var replyRevision: (([UInt8]) -> [UInt8]?)? {
+        guard let revise = (stagedState ?? newest.state).replyRevision else { return nil }
+        return { bytes in (try? E.Command.Reply(decoding: bytes)).map { revise($0).encoded } }
+    }
+
     @inlinable func logged(as number: UInt64, time: Instant) {
         guard !staged.isEmpty else { return stagedState = nil }
         if !exchange(&isStagedApplied, with: false) {

@@ -46,9 +46,16 @@ struct ReplyCache {
     /// Drops all cached replies of these entities.
     mutating func forget(_ owners: [UInt64], shardCount: UInt32) {
         own.forget(owners)
-        // For a queue or agent, the owner is the hash whose highest bits select a shard.
-        let shift = UInt64.bitWidth - shardCount.trailingZeroBitCount
-        for owner in owners { placed[ShardID(UInt32(owner >> shift))]?.forget([owner]) }
+        for owner in owners { placed[Self.table(of: owner, shardCount)]?.forget([owner]) }
+    }
+
+    func replies(of owner: UInt64, shardCount: UInt32) -> [ShardRecord.CachedReply] {
+        own.replies(of: owner) + (placed[Self.table(of: owner, shardCount)]?.replies(of: owner) ?? [])
+    }
+
+    /// For a queue or agent, the owner is the hash whose highest bits select a shard.
+    private static func table(of owner: UInt64, _ shardCount: UInt32) -> ShardID {
+        ShardID(UInt32(owner >> (UInt64.bitWidth - shardCount.trailingZeroBitCount)))
     }
 }
 

@@ -27,6 +27,13 @@ struct RequestTable {
         StableHash.of(key: entity.compactKey, after: entity.kind.description + "/")
     }
 
+    /// Returns an entity's replies, in an order that does not depend on hashing.
+    func replies(of owner: UInt64) -> [ShardRecord.CachedReply] {
+        kept.filter { $0.value.owner == owner }.sorted { $0.key < $1.key }.map { scope, cached in
+            .init(key: RequestKey(scope: scope, body: cached.body), reply: cached.reply, owner: owner)
+        }
+    }
+
     /// Drops all cached replies of these entities. A repeated request then reaches the entity again.
     mutating func forget(_ owners: [UInt64]) {
         guard !owners.isEmpty else { return }

@@ -79,6 +79,6 @@ extension ShardCore {
             record.notices.append(NoticeList(decision.notices))
         }
         for content in decision.archived { record.archived.append(.init(entity: entity, content: content)) }
-        if decision.erasesCachedReplies { record.forgotten.append(RequestTable.owner(entity)) }
+        if decision.erasesCachedReplies { eraseCachedReplies(of: entity, in: &record) }
     }
 }

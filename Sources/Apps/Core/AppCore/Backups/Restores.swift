@@ -165,8 +165,9 @@ struct Restores: Sendable {
 
     func storeFile(_ content: [UInt8], key: String) async throws {
         guard BackupScope.isFileKey(key) else { return }
-        for feature in erasure.features { try await feature.willRestore(file: key, content: content) }
-        try await services.database.transaction { transaction in
+        var content = content
+        for feature in erasure.features { content = try await feature.willRestore(file: key, content: content) }
+        try await services.database.transaction { [content] transaction in
             if try await scope.hasFile(key, in: transaction) { try await services.files.put(content, key: key) }
         }
     }

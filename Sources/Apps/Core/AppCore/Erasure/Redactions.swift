@@ -76,6 +76,9 @@ extension [Redaction] {
     /// The numbers of the messages whose text has changed.
     package var textNumbers: [Int] { filter { $0.file == nil }.compactMap(\.message) }
 
+    /// The numbers of the messages that have lost their whole text.
+    package var wholeTextNumbers: [Int] { filter { $0.only != "passage" }.textNumbers }
+
     /// When the transcript's text last changed; nil if only files and notes were redacted.
     package var lastTextChange: Date? {
         filter { ($0.message != nil && $0.file == nil) || $0.record(of: Self.spoken) != nil }.map(\.time).max()

@@ -40,8 +40,9 @@ struct FilteredMailData: WaitingData, ConversationAddressData {
 
     func storedSpelling(of identifier: String) -> String? { Self.party(identifier) }
 
-    func willRestore(file: String, content: [UInt8]) async throws {
+    func willRestore(file: String, content: [UInt8]) async throws -> [UInt8] {
         try await PartyBackfill(services: services).read(file: file, content: content)
+        return content
     }
 
     func hasFinished(_ erasure: AwaitedErasure) async throws -> Bool {
