@@ -19,7 +19,7 @@ public struct Message: Decodable, Sendable {
     public let payload: String?
     /// Present on messages to the customer.
     public let delivery: MessageDelivery?
-    /// True if the text and files are placeholders.
+    /// True if the text is a placeholder. Each attachment has its own flag.
     public let redacted: Bool?
 }
 

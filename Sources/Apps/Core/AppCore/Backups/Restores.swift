@@ -165,9 +165,8 @@ struct Restores: Sendable {
 
     func storeFile(_ content: [UInt8], key: String) async throws {
         guard BackupScope.isFileKey(key) else { return }
-        var content = content
-        for feature in erasure.features { content = try await feature.willRestore(file: key, content: content) }
-        try await services.database.transaction { [content] transaction in
+        for feature in erasure.features { try await feature.willRestore(file: key, content: content) }
+        try await services.database.transaction { transaction in
             if try await scope.hasFile(key, in: transaction) { try await services.files.put(content, key: key) }
         }
     }

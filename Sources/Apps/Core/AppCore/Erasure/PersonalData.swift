@@ -29,8 +29,7 @@ package protocol PersonalData: Sendable {
     func redact(_ redactions: [Redaction], of conversation: String, in transaction: Transaction) async throws
 
     /// Runs before a restore stores a file. If the content shows that it was erased, this deletes its row.
-    /// - Returns: the content to store, which lacks the redacted parts.
-    func willRestore(file: String, content: [UInt8]) async throws -> [UInt8]
+    func willRestore(file: String, content: [UInt8]) async throws
     /// Runs before this instance forwards a request to erase the customer. The cluster can still refuse it.
     func willErase(customer: String) async
     /// Whether the erasure may be confirmed, after its events were applied. If not, this runs again within seconds.
@@ -41,7 +40,7 @@ extension PersonalData {
     package func customers(after cursor: String, limit: Int) -> SQL? { nil }
     package func erase(customers: [String], in transaction: Transaction) async throws {}
     package func export(customers: [String], limit: Int) -> KeyValuePairs<String, SQL> { [:] }
-    package func willRestore(file: String, content: [UInt8]) async throws -> [UInt8] { content }
+    package func willRestore(file: String, content: [UInt8]) async throws {}
     package func redact(_ redactions: [Redaction], of conversation: String, in transaction: Transaction) async throws {}
     package func willErase(customer: String) async {}
     package func hasFinished(_ erasure: AwaitedErasure) async throws -> Bool { true }

@@ -40,9 +40,8 @@ struct FilteredMailData: WaitingData, ConversationAddressData {
 
     func storedSpelling(of identifier: String) -> String? { Self.party(identifier) }
 
-    func willRestore(file: String, content: [UInt8]) async throws -> [UInt8] {
+    func willRestore(file: String, content: [UInt8]) async throws {
         try await PartyBackfill(services: services).read(file: file, content: content)
-        return content
     }
 
     func hasFinished(_ erasure: AwaitedErasure) async throws -> Bool {
