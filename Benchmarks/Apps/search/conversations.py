@@ -7,6 +7,7 @@ import re
 import string
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
+from datetime import UTC, datetime
 
 from search.corpus import SPEAKERS, Lines, sentence, transcripts
 from support.api import Json
@@ -128,4 +129,6 @@ def index_row(one: Conversation) -> Json:
         "passages": [{"kind": "reference", "text": one.order}, *said],
         "words": "|".join(f" {' '.join(words)} " for words in [*names, *texts]),
         "terms": sorted(terms - {""}),
+        "oldest_message": datetime.fromtimestamp(one.milliseconds // 1000, UTC).isoformat(),
+        "expired_before": None,
     }

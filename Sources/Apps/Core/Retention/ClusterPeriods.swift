@@ -7,14 +7,12 @@ import TandemSDK
 /// A new installation's default reaches the cluster only when it could first delete something. Stored earlier, it would
 /// also apply to an older backup that is restored into that cluster.
 struct ClusterPeriods: Sendable {
-    static let journeys = DataKind(
-        "journeys", "Journeys and transcripts", "Customers' events, the text of their messages, and who accessed them.")
     static let kinds = [
-        journeys,
+        DataKind.journeys,
         DataKind("feed", "Event feed", "Events without personal data. The nodes' data.feedDays sets the period."),
         DataKind("held", "Held journeys", "Journeys and transcripts that a legal hold keeps past their period."),
     ]
-    static let adjustable = [DataKind.conversations.id, journeys.id]
+    static let adjustable = [DataKind.conversations.id, DataKind.journeys.id]
     static let standardDays = 1_825
     private static let forEver = 36_500
 
@@ -43,6 +41,15 @@ struct ClusterPeriods: Sendable {
         try await services.retentionClient.storage(previewingDays: days).first { $0.kind == kind }?.dueCount
     }
 
+    /// Returns the period after which the cluster deletes messages, or nil if it keeps them or cannot state a period.
+    static func journeyDays(_ services: Services) async throws -> Int? {
+        do {
+            return try await services.retentionClient.storage().first { $0.kind == DataKind.journeys.id }?.retentionDays
+        } catch TandemError.refused(let problem) where problem.status == 404 || problem.isBelowVersionFloor {
+            return nil
+        }
+    }
+
     static func storeDefaultIfDue(_ services: Services) async throws {
         guard let age = try await installationAge(services), age >= standardDays else { return }
         let periods = try await ClusterPeriods(services)
@@ -62,19 +69,20 @@ struct ClusterPeriods: Sendable {
     func set(_ new: Int?, of kind: String, by user: Principal) async throws {
         let new = new ?? Self.forEver
         var changed = organization
-        if kind == Self.journeys.id {
+        if kind == DataKind.journeys.id {
             guard new >= days(of: DataKind.conversations.id) ?? Self.forEver else {
                 throw Problem.invalid("/days", "must not be shorter than the period of conversations")
             }
             changed.journeyDays = new
         } else {
-            guard new <= days(of: Self.journeys.id) ?? Self.forEver else {
+            guard new <= days(of: DataKind.journeys.id) ?? Self.forEver else {
                 throw Problem.invalid("/days", "must not be longer than the period of journeys; lengthen that first")
             }
             changed.conversationDays = new
         }
         try await services.publishProtections()
         try await services.cluster.client(for: user).saveOrganization(changed)
+        try await services.jobs.schedule(RetentionSweep.name, key: "", at: services.now)
     }
 
     /// Returns whole days, or nil for an upgraded installation.

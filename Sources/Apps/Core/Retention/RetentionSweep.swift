@@ -79,8 +79,7 @@ struct RetentionSweep: Sendable {
         let end = ContinuousClock.now + Self.turn
         repeat {
             // A longer period must stop a deletion that is in progress.
-            let periods = try await RetentionPeriods(in: services.database)
-            guard let days = rule.fixedDays ?? periods.days(of: kind) else { return .finished }
+            guard let days = try await days(of: rule, kind) else { return .finished }
             let cutoff = now - TimeInterval(days) * 86_400
             let due: SQL = "SELECT ctid FROM \(identifier: rule.table) WHERE (\(sql: rule.isDue(cutoff)))"
             let first = try await services.database.transaction {
@@ -96,6 +95,12 @@ struct RetentionSweep: Sendable {
             }
         } while ContinuousClock.now < end
         return .more
+    }
+
+    private func days(of rule: ExpiryRule, _ kind: DataKind) async throws -> Int? {
+        if let days = rule.fixedDays { return days }
+        if kind.id == DataKind.journeys.id { return try await ClusterPeriods.journeyDays(services) }
+        return try await RetentionPeriods(in: services.database).days(of: kind)
     }
 
     private func deleteBatch(_ due: SQL, _ rule: ExpiryRule, _ kind: DataKind, cutoff: Date) async throws -> Progress {

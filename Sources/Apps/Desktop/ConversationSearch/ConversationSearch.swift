@@ -9,6 +9,7 @@ package enum ConversationSearch: ConversationTextObserver {
     package static let transientTables = ["search_conversations", "search_queue", "search_scan"]
     package static let storedData: [DataKind] = [
         .withConversation("search_conversations"),
+        .journeys.sweeping(IndexStore.expiredMessages),
         .working.tables("search_queue", bound: "Until the conversation is indexed")
             .tables("search_scan", bound: "One row"),
         DataKind(
@@ -64,7 +65,12 @@ package enum ConversationSearch: ConversationTextObserver {
         );
         CREATE INDEX search_audit_by_time ON search_audit (time);
         CREATE INDEX search_audit_by_conversation ON search_audit USING gin (conversations);
+        """,
         """
+        ALTER TABLE search_conversations ADD COLUMN oldest_message timestamptz, ADD COLUMN expired_before timestamptz;
+        DELETE FROM search_scan;
+        """,
+        "CREATE INDEX CONCURRENTLY IF NOT EXISTS search_conversations_by_age ON search_conversations (oldest_message)",
     ]
 
     package static func declare(in declarations: inout Registry.Declarations) {

@@ -3,6 +3,9 @@ extension DataKind {
     package static let conversations = DataKind(
         "conversations", "Conversations",
         "Ended conversations and work items, with their notes, files, original mails, recordings and evaluations.")
+    /// Its period is the cluster's. Rules under it delete copies of messages.
+    package static let journeys = DataKind(
+        "journeys", "Journeys and transcripts", "Customers' events, the text of their messages, and who accessed them.")
     package static let recordings = DataKind(
         "recordings", "Recordings",
         "Call and screen recordings. Quality policies set their periods. They also go with their conversation.")

@@ -10,8 +10,10 @@ struct IndexEntry: Encodable, Sendable {
     struct Content: Sendable {
         let conversation: Conversation
         /// Those that fit into an entry, oldest first.
-        let messages: [Message]
+        private(set) var messages: [Message]
         let hasGap: Bool
+        /// Whether older messages did not fit.
+        let isCut: Bool
         /// The texts that other features store.
         var texts: [(time: Date, passage: Passage)] = []
         var labels: [String] = []
@@ -19,11 +21,17 @@ struct IndexEntry: Encodable, Sendable {
         var customers: [CustomerRecord] = []
 
         /// - Parameter read: the cluster's response for the newest ``IndexEntry/messageLimit`` messages.
-        init(_ conversation: Conversation, messages read: [Message]) {
+        init(_ conversation: Conversation, messages read: MessageList) {
+            let total = conversation.messageCount ?? 0
+            let isFull = read.items.count == IndexEntry.messageLimit
             self.conversation = conversation
-            messages = IndexEntry.newest(of: read) { $0.text }
-            hasGap = read.count < min(conversation.messageCount ?? 0, IndexEntry.messageLimit)
+            messages = IndexEntry.newest(of: read.items) { $0.text }
+            // Messages that have expired are missing too, but are not lost.
+            hasGap = !read.unreadable.isEmpty && !isFull && read.items.count < total
+            isCut = messages.count < read.items.count || (isFull && total > IndexEntry.messageLimit)
         }
+
+        mutating func removeMessages(before time: Date) { messages.removeAll { $0.time < time } }
     }
 
     enum State: String, Choice {
@@ -35,6 +43,7 @@ struct IndexEntry: Encodable, Sendable {
         case sortKey = "sort_key"
         case hasGap = "has_gap"
         case isShortened = "is_shortened"
+        case oldestMessage = "oldest_message"
     }
 
     static let messageLimit = 2_000
@@ -63,6 +72,7 @@ struct IndexEntry: Encodable, Sendable {
     /// Whether the cluster has lost messages.
     let hasGap: Bool
     let isShortened: Bool
+    let oldestMessage: Date?
     let passages: [Passage]
     /// The words of each text as a ``Terms/line(of:)``, with bars between them.
     private(set) var words = ""
@@ -88,7 +98,8 @@ struct IndexEntry: Encodable, Sendable {
         }
         customer = ListedCustomer(of: source, records)
         hasGap = content.hasGap
-        isShortened = newest.count < all.count || (!hasGap && content.messages.count < source.messageCount ?? 0)
+        isShortened = newest.count < all.count || content.isCut
+        oldestMessage = content.messages.first?.time
         passages = Self.references(of: source) + subjects + newest
         let names = records.flatMap { [$0.name ?? ""] + $0.identifiers } + (source.customer ?? [:]).values.sorted()
         index(

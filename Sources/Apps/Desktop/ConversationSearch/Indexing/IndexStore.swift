@@ -6,6 +6,21 @@ import MessageStore
 
 /// Reads the sources of the index in PostgreSQL, and writes the table `search_conversations`.
 struct IndexStore {
+    /// Empties the entries with expired messages, and has them indexed again without those. The cluster deletes whole
+    /// files, and so can still return such messages for a while.
+    static let expiredMessages = ExpiryRule("search_conversations", heldBy: [.conversation()], batchSize: 200) {
+        "oldest_message < \($0)"
+    }.deleting { batch in
+        let changes: [IndexQueue.Change] = try await batch.transaction.query(
+            """
+            UPDATE search_conversations SET expired_before = \(batch.cutoff), oldest_message = NULL, subject = NULL,
+                passages = '[]', words = '', terms = '{}'
+            WHERE \(sql: batch.rows) RETURNING conversation, division
+            """
+        ).map { .init(try $0.get("conversation"), in: try $0.get("division") as String, dueAt: batch.services.now) }
+        try await IndexQueue(batch.services, in: batch.transaction).add(changes)
+    }
+
     let services: Services
     let database: any SQLExecutor
 
@@ -14,7 +29,7 @@ struct IndexStore {
         database = transaction ?? services.database
     }
 
-    /// Adds the labels and the texts of other features, with one statement.
+    /// Adds the labels and the texts of other features, and removes expired messages, with one statement.
     func complete(_ contents: inout [String: IndexEntry.Content]) async throws {
         guard !contents.isEmpty else { return }
         let ids = Array(contents.keys)
@@ -22,13 +37,17 @@ struct IndexStore {
             SELECT conversation, 'epoch'::timestamptz AS time, label AS text, 'label' AS kind
             FROM (\(sql: ConversationLabels.rows(of: ids))) AS labelled
             """
+        let expiries: SQL = """
+            SELECT conversation, expired_before, '', 'expiry' FROM search_conversations
+            WHERE conversation = ANY(\(ids)) AND expired_before IS NOT NULL
+            """
         let texts = services.providers(of: (any ConversationTextSource.Type).self).map { $0.texts(of: ids) }
-        for row in try await database.query(([labels] + texts).joined(" UNION ALL ")) {
+        for row in try await database.query(([labels, expiries] + texts).joined(" UNION ALL ")) {
             let id: String = try row.get("conversation")
-            if try row.get("kind") == "label" {
-                contents[id]?.labels.append(try row.get("text"))
-            } else {
-                contents[id]?.texts.append((try row.get("time"), try row.decode()))
+            switch try row.get("kind", as: String.self) {
+            case "label": contents[id]?.labels.append(try row.get("text"))
+            case "expiry": contents[id]?.removeMessages(before: try row.get("time"))
+            default: contents[id]?.texts.append((try row.get("time"), try row.decode()))
             }
         }
     }
@@ -38,7 +57,7 @@ struct IndexStore {
     func save(_ entries: [IndexEntry], for items: [IndexQueue.Item]) async throws {
         let assignments = """
             sort_key division queue media channel state agents subject customer has_gap is_shortened passages words
-            terms
+            terms oldest_message
             """.split(whereSeparator: \.isWhitespace).map { "\($0) = excluded.\($0)" }.joined(separator: ", ")
         try await database.query(
             """

@@ -116,7 +116,8 @@ struct Indexer: Sendable {
         let hasMessages = conversation.messageCount ?? 0 > 0
         var content = IndexEntry.Content(
             conversation,
-            messages: hasMessages ? try await cluster.messages(in: id, limit: IndexEntry.messageLimit) : [])
+            messages: hasMessages
+                ? try await cluster.messageList(in: id, limit: IndexEntry.messageLimit) : MessageList(items: []))
         if let customer = conversation.customerId { content.customers = try await cluster.customerRecords([customer]) }
         if let primary = content.customers.first?.mergedInto {
             content.customers += try await cluster.customerRecords([primary])

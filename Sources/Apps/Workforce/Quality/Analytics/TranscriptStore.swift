@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import Foundation
 import TermSearch
 
 /// The table `quality_transcripts`, and the search over it.
@@ -46,6 +47,22 @@ struct TranscriptStore {
 
     func delete(_ interaction: Int) async throws {
         try await database.query("DELETE FROM quality_transcripts WHERE interaction = \(interaction)")
+    }
+
+    /// A transcript that has no other line, or cannot be read, is deleted.
+    func deleteLines(before time: Date, where condition: SQL) async throws {
+        let ids: [Int] = try await database.query("SELECT interaction FROM quality_transcripts WHERE \(sql: condition)")
+            .map { try $0.get("interaction") }
+        let transcripts = try await read(ids)
+        for id in ids {
+            var transcript = transcripts[id] ?? Transcript()
+            transcript.lines.removeAll { $0.time < time }
+            if transcript.lines.isEmpty {
+                try await delete(id)
+            } else {
+                try await save(transcript, SearchEntry(transcript.lines, interaction: id), of: id)
+            }
+        }
     }
 
     /// Returns one text for each transcript.
