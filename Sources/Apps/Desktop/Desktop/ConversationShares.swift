@@ -1,3 +1,4 @@
+import Alerts
 import AppCore
 import Database
 import Foundation
@@ -7,7 +8,23 @@ import JSONDocuments
 ///
 /// A share is no exception to divisions: the cluster checks the reader's at every request.
 package enum ConversationShares: ConversationShareSource {
-    static let days = 30
+    struct Share: APIModel {
+        struct SharingUser: APIModel {
+            static let rules = ["name": FieldRule(note: "Absent if the user is disabled or deleted.")]
+            let id: String
+            let name: String?
+        }
+
+        static let schemaName = "ConversationShare"
+
+        let user: SharingUser
+        let sharedBy: SharingUser
+        let expiresAt: Date
+    }
+
+    private static let lifetime: TimeInterval = 30 * 86_400
+    private static let listLimit = 500
+    private static let auditKind = "conversation-shares"
     static let migration = """
         CREATE TABLE conversation_shares (
             conversation text, user_id text, shared_by text NOT NULL, time timestamptz NOT NULL,
@@ -20,7 +37,7 @@ package enum ConversationShares: ConversationShareSource {
         try await !services.database.query(
             """
             SELECT FROM conversation_shares WHERE conversation = \(conversation) AND user_id = \(user)
-                AND time > \(services.now - TimeInterval(days * 86_400))
+                AND time > \(services.now - lifetime)
             """
         ).isEmpty
     }
@@ -38,8 +55,42 @@ package enum ConversationShares: ConversationShareSource {
             ON CONFLICT (conversation, user_id) DO UPDATE SET shared_by = excluded.shared_by, time = excluded.time
             """)
         try await AuditLog.record(
-            kind: "conversation-shares", id: reader.conversation, before: nil,
+            kind: auditKind, id: reader.conversation, before: nil,
             after: ["users": .list(recipients.map(JSONValue.text))], by: reader.user, at: services.now, in: transaction)
+    }
+
+    /// Returns the newest shares that are in force.
+    static func shares(of conversation: String, _ services: Services) async throws -> [Share] {
+        let rows = try await services.database.query(
+            """
+            SELECT * FROM conversation_shares WHERE conversation = \(conversation) AND time > \(services.now - lifetime)
+            ORDER BY time DESC, user_id LIMIT \(listLimit)
+            """)
+        var names: [String: String] = [:]
+        for id in Set<String>(try rows.flatMap { [try $0.get("user_id"), try $0.get("shared_by")] }) {
+            names[id] = try await services.sessions.currentPrincipal(id)?.name
+        }
+        func user(_ id: String) -> Share.SharingUser { .init(id: id, name: names[id]) }
+        return try rows.map {
+            Share(
+                user: user(try $0.get("user_id")), sharedBy: user(try $0.get("shared_by")),
+                expiresAt: try $0.get("time", as: Date.self) + lifetime)
+        }
+    }
+
+    /// Ends a share and the alert of its mention, and audits that. Without a share it has no effect.
+    static func withdraw(from user: String, by reader: ConversationReader, _ services: Services) async throws {
+        let conversation = reader.conversation
+        try await services.database.transaction { transaction in
+            let rows = try await transaction.query(
+                "DELETE FROM conversation_shares WHERE conversation = \(conversation) AND user_id = \(user) RETURNING 1"
+            )
+            guard !rows.isEmpty else { return }
+            try await AlertInbox(services).resolve("mention/\(conversation)/\(user)", in: transaction)
+            try await AuditLog.record(
+                kind: auditKind, id: conversation, before: ["users": [.text(user)]], after: nil, by: reader.user,
+                at: services.now, in: transaction)
+        }
     }
 
     static func remove(user: String, in transaction: Transaction) async throws {

@@ -37,7 +37,7 @@ package enum Desktop: Feature {
 
     package static func install(in registry: inout Registry, _ services: Services) {
         registry.add(ConfigurationStore<StandardResponse>(services))
-        registry.routes += NoteRoutes.routes + ConversationRoutes().routes
+        registry.routes += NoteRoutes.routes + ShareRoutes.routes + ConversationRoutes().routes
         registry.routes.append(OverviewRoute(services).route)
         let workbins = WorkbinWatchers(services)
         registry.backgroundTasks.append(workbins.run)

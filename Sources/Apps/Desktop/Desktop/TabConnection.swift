@@ -29,6 +29,7 @@ struct TabConnection {
     /// The conversations that the tab asked for.
     private var wanted: Set<String> = []
     private var watches: [String: Watch] = [:]
+    private var followed: [String: FollowedConversation] = [:]
     private var typing = RateLimit(count: 10, seconds: 10)
 
     private init(_ services: Services, _ socket: WebSocket, _ user: Principal, _ workbins: WorkbinWatchers) {
@@ -78,6 +79,7 @@ struct TabConnection {
         while let message = await messages.next() {
             switch message["type"]?.text {
             case "watch": try await tab.watch(message["conversations"]?.list?.compactMap(\.text) ?? [])
+            case "follow": try tab.follow(message["conversations"]?.list?.compactMap(\.text) ?? [])
             case "typing": tab.signalTyping(in: message["conversation"]?.text ?? "")
             case "push":
                 tab.isPushing = true
@@ -166,6 +168,16 @@ struct TabConnection {
         wanted = Set(conversations.filter(\.isIdentifier))
         watches = watches.filter { wanted.contains($0.key) }
         await checkAccess(announcing: true)
+    }
+
+    private mutating func follow(_ conversations: [String]) throws {
+        guard conversations.count <= TabFrame.followLimit else {
+            throw Problem.malformed("A tab follows at most \(TabFrame.followLimit) conversations.")
+        }
+        followed = followed.filter { conversations.contains($0.key) }
+        for id in conversations where id.isIdentifier && followed[id] == nil {
+            followed[id] = FollowedConversation(id, for: user, socket, services)
+        }
     }
 
     /// Asks the cluster about new and stale watches. One that is not granted is tried again at the next pong.

@@ -33,6 +33,8 @@ package enum ConversationSignal: String, Choice {
 package enum TabFrame {
     /// The most conversations that a tab watches.
     package static let watchLimit = 100
+    /// The most conversations that a tab follows as a reader.
+    package static let followLimit = 10
 
     package static var schemas: SocketFrames {
         let conversation = Schema.Field.required("conversation", .identifier)
@@ -44,12 +46,13 @@ package enum TabFrame {
             .frame("watching", [conversations]), .frame("pushing"), StatePush.serverFrame,
             .frame("queues", [.required("items", .anything, "The agent's queues.")]),
             .frame("workbins", [.optional("items", .anything, "The agent's workbins with takeable items.")]),
-            .frame("markFailed", [conversation]),
+            .frame("markFailed", [conversation]), .frame("changed", [conversation]),
         ]
         return SocketFrames(
             "Tab", fromServer: TabHint.allCases.map { .frame($0.rawValue) } + others + signals,
             fromClient: [
                 .frame("token", [.socketToken]), .frame("watch", [conversations]), .frame("typing", [conversation]),
+                .frame("follow", [.required("conversations", .list(.identifier, 0...followLimit, unique: nil))]),
                 .frame("push"), StatePush.clientFrame,
                 .frame("read", [conversation, .required("number", .integer(1...Int64(Int32.max)))]),
             ])
