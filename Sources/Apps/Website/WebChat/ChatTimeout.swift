@@ -9,7 +9,7 @@ package struct ChatTimeout {
     }
 
     /// The longest pause between checks. It bounds the delay when an instance dies with the visitor's socket.
-    private static let longestPause: TimeInterval = 120
+    static let longestPause: TimeInterval = 120
 
     private let idle: TimeInterval
     private let disconnect: TimeInterval

@@ -1,9 +1,13 @@
 import AppCore
 import Foundation
+import TandemSDK
 
 /// The timer of one live chat. It gathers the facts for ``ChatTimeout`` and carries out its decision.
 struct ChatTimeoutJob: Sendable {
+    /// Its key is a session.
     static let name = "web-chat.timeout"
+    /// Its key is a snoozed or reopened conversation, whose session may have expired.
+    static let followUpName = "web-chat.follow-up-timeout"
     /// Enough of the newest messages to look past the system's own.
     private static let recentMessages = 5
 
@@ -13,31 +17,62 @@ struct ChatTimeoutJob: Sendable {
     let thread: VisitorThread
     let presence: VisitorPresence
 
-    var kind: JobKind { JobKind(Self.name, .atLeastOnce(attempts: 20)) { try await check(session: $0.key) } }
+    var kinds: [JobKind] {
+        [
+            JobKind(Self.name, .atLeastOnce(attempts: 20)) { try await check(session: $0.key) },
+            JobKind(Self.followUpName, .atLeastOnce(attempts: 20)) { try await check(followUp: $0.key) },
+        ]
+    }
 
     private func check(session id: String) async throws -> JobKind.Outcome {
         guard let session = try await sessions.find(id), let last = session.conversations.last,
-            let conversation = try await thread.cluster.conversationIfPresent(last), conversation.endedAt == nil,
-            // A follow-up does not depend on the visitor's presence, so only an agent or the visitor ends it.
-            conversation.followUp == nil
+            let conversation = try await thread.cluster.conversationIfPresent(last), conversation.endedAt == nil
         else { return .done }
-        guard let deployment = try await deployments.document(session.deployment) else {
-            try await thread.close(last, saying: "This chat is no longer available.")
+        guard conversation.followUp == nil else {
+            try await services.jobs.schedule(Self.followUpName, key: last, at: services.now)
+            return .done
+        }
+        let lastSeen = presence.lastSeen(session).map { max($0, conversation.createdAt) }
+        return try await check(conversation, of: session.deployment, session, lastSeen: lastSeen)
+    }
+
+    /// A follow-up is work that an agent owes, so nothing ends it before an agent has it again. The visitor has
+    /// usually left long before, and leaving ends it only if the visitor has been there since.
+    private func check(followUp id: String) async throws -> JobKind.Outcome {
+        guard let conversation = try await thread.cluster.conversationIfPresent(id), conversation.endedAt == nil,
+            let followUp = conversation.followUp
+        else { return .done }
+        let session = try await sessions.session(of: id)
+        guard let deployment = session?.deployment ?? WebChat.deployment(of: conversation) else { return .done }
+        let nextCheck = services.now + ChatTimeout.longestPause
+        guard let returned = followUp.returnedAt else { return .again(at: max(followUp.until ?? nextCheck, nextCheck)) }
+        let served = conversation.segments.filter { $0.roleValue == .owner }.compactMap(\.connectedAt)
+        guard let since = served.filter({ $0 >= returned }).min() else { return .again(at: nextCheck) }
+        let lastSeen = session.flatMap { $0.seenAt >= since ? presence.lastSeen($0) : nil }
+        return try await check(conversation, of: deployment, session, lastSeen: lastSeen)
+    }
+
+    private func check(
+        _ conversation: Conversation, of deployment: String, _ session: VisitorSession?, lastSeen: Date?
+    ) async throws -> JobKind.Outcome {
+        let id = conversation.id
+        guard let deployment = try await deployments.document(deployment) else {
+            try await thread.close(id, saying: "This chat is no longer available.")
             return .done
         }
         let state = VisitorThread.state(of: conversation)
-        if state == .held { try await sessions.markHeld(id) }
+        if state == .held, let session { try await sessions.markHeld(session.id) }
         let timeout = ChatTimeout(idleSeconds: deployment.idleSeconds, disconnectSeconds: deployment.disconnectSeconds)
-        var lastSeen = presence.lastSeen(session).map { max($0, conversation.createdAt) }
+        var lastSeen = lastSeen
         var silentSince =
             state == .connected
-            ? (conversation.segments.map(\.connectedAt) + [session.heldAt]).compactMap(\.self)
+            ? (conversation.segments.map(\.connectedAt) + [session?.heldAt]).compactMap(\.self)
                 .max() : nil
         silentSince = silentSince.map { max($0, services.lastOutage) }
         var decision = timeout.decide(now: services.now, lastSeen: lastSeen, silentSince: silentSince)
         // Messages can only postpone the end, and each read of a transcript is audited, so they are read last.
         if decision == .visitorLeft || decision == .idle {
-            for message in try await thread.cluster.messages(in: last, limit: Self.recentMessages)
+            for message in try await thread.cluster.messages(in: id, limit: Self.recentMessages)
             where message.from != "system" {
                 silentSince = silentSince.map { max($0, message.time) }
                 if message.from == "customer" { lastSeen = lastSeen.map { max($0, message.time) } }
@@ -46,8 +81,8 @@ struct ChatTimeoutJob: Sendable {
         }
         switch decision {
         case .checkAgain(let time): return .again(at: time)
-        case .visitorLeft: try await thread.close(last, saying: "The visitor left the chat.")
-        case .idle: try await thread.close(last, saying: deployment.idleMessage)
+        case .visitorLeft: try await thread.close(id, saying: "The visitor left the chat.")
+        case .idle: try await thread.close(id, saying: deployment.idleMessage)
         }
         return .done
     }

@@ -31,6 +31,8 @@ struct VisitorSession: Decodable, Sendable {
     let mailStopped: Bool?
     /// The agent's segment that the visitor rated last.
     let ratedSegment: String?
+    /// The newest conversation that the centre has reopened after its rating, which then needs no other.
+    let ratedConversation: String?
 
     /// The confirmed address, to which unread replies may be mailed.
     var mailAddress: String? {
@@ -225,7 +227,10 @@ struct VisitorSessions: Sendable {
             SELECT *, visitor AS details, to_json(ARRAY(
                 SELECT conversation FROM web_conversations WHERE session = \(id) ORDER BY id)) AS conversations,
                 (SELECT segment FROM web_ratings JOIN web_conversations USING (conversation) WHERE session = \(id)
-                    ORDER BY web_conversations.id DESC, updated DESC LIMIT 1) AS rated_segment
+                    ORDER BY web_conversations.id DESC, updated DESC LIMIT 1) AS rated_segment,
+                (SELECT conversation FROM web_ratings JOIN web_conversations USING (conversation)
+                    WHERE session = \(id) AND is_continued ORDER BY web_conversations.id DESC LIMIT 1)
+                    AS rated_conversation
             FROM web_sessions WHERE id = \(id)
             """)
         return try rows.first?.decode(VisitorSession.self)

@@ -130,7 +130,8 @@ struct VisitorThread: Sendable {
         status.waitSeconds = conversation?.ewt.flatMap { Int(exactly: $0.seconds.rounded()) }
         if status.state != .ended { status.agentName = try await name(ofAgent: conversation?.owner) }
         if let stored = visitor.stored, stored.deployment.askRating, let segment = conversation?.segmentToRate {
-            status.rating = stored.session.ratedSegment == segment.id ? .given : .wanted
+            let isRated = stored.session.ratedSegment == segment.id || stored.session.ratedConversation == id
+            status.rating = isRated ? .given : .wanted
         }
         return status
     }

@@ -95,7 +95,7 @@ extension WebChat: RollbackRepair {
         }
     }
 
-    private static func deployment(of conversation: Conversation) -> String? {
+    static func deployment(of conversation: Conversation) -> String? {
         let isWritten = [WebDeployment.Mode.chat, .messaging].contains { $0.mediaType == conversation.mediaType }
         guard isWritten, conversation.attributes["channel"] == channel else { return nil }
         return conversation.attributes["deployment"].map { String($0.prefix(100)) }

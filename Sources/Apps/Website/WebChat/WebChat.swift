@@ -65,6 +65,7 @@ package enum WebChat: ServiceLineSource, TimelineSource {
         CREATE INDEX CONCURRENTLY IF NOT EXISTS web_sessions_by_subject ON web_sessions (subject, signed_at)
         WHERE subject IS NOT NULL
         """,
+        "ALTER TABLE web_ratings ADD COLUMN is_continued boolean",
     ]
 
     /// The channel's name at the cluster. Conversation and thread ids derive from it, so it never changes.
@@ -106,8 +107,8 @@ package enum WebChat: ServiceLineSource, TimelineSource {
         registry.routes += VisitorMailRoutes(mail: mail, visitors: access.visitors).routes
         registry.routes += RatingRoutes(visitors: access.visitors, cluster: thread.cluster).routes
         registry.routes.append(WebVisitor.route(mail, presence))
-        registry.jobs += [timeouts.kind, sessions.expiryJob, unread.kind, mail.confirmationJob]
-        registry.feedConsumers.append(UnreadRepliesConsumer(services: services))
+        registry.jobs += timeouts.kinds + [sessions.expiryJob, unread.kind, mail.confirmationJob]
+        registry.feedConsumers.append(WebChatConsumer(services: services))
         RatingReports.register()
         registry.backgroundTasks += [access.standby.run, direct.messages.rebuildRows]
         registry.essentialTasks.append(presence.run)

@@ -25,15 +25,27 @@ struct RatingStore {
         ).decode()
     }
 
-    /// Replaces an earlier rating of the segment.
+    /// Replaces an earlier rating of the same contact.
     func put(score: Int, comment: String?, of segment: Segment, in conversation: Conversation, now: Date) async throws {
         try await database.query(
             """
+            WITH replaced AS (
+                DELETE FROM web_ratings WHERE conversation = \(conversation.id) AND is_continued
+                    AND segment <> \(segment.id))
             INSERT INTO web_ratings
             VALUES (\(conversation.id), \(segment.id), \(conversation.division), \(segment.queue), \(segment.agent),
                 \(conversation.mediaType), \(score), \(comment), \(min(segment.connectedAt ?? now, now)), \(now))
             ON CONFLICT (conversation, segment)
             DO UPDATE SET score = excluded.score, comment = excluded.comment, updated = excluded.updated
+            """)
+    }
+
+    /// The centre's reopening continues the contact that was rated. The visitor's begins another one.
+    func didReopen(_ conversation: String, at time: Date, isByCentre: Bool) async throws {
+        try await database.query(
+            """
+            UPDATE web_ratings SET is_continued = \(isByCentre)
+            WHERE conversation = \(conversation) AND updated <= \(time) AND is_continued IS NOT FALSE
             """)
     }
 }

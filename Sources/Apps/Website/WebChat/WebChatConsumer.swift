@@ -1,0 +1,70 @@
+import AppCore
+import Database
+import Foundation
+import JSONDocuments
+import TandemSDK
+
+/// Starts an ``UnreadRepliesJob`` when an agent writes to a visitor who may get mail, and follows conversations that
+/// return: a chat gets its timeouts again, and a rating lasts until the visitor's next contact.
+struct WebChatConsumer: FeedConsumer {
+    let name = "webChat"
+    let eventTypes: EventSelection = ["conversation.messagePosted", "conversation.waiting", "conversation.reopened"]
+    let batchInterval = Duration.seconds(2)
+    let services: Services
+
+    func isAffected(by events: [TandemEvent], in database: Database) async throws -> Bool {
+        if events.contains(where: { $0.isChatFollowUp || $0.typeValue == .conversationReopened }) { return true }
+        return try await !mailable(after: events, in: database).isEmpty
+    }
+
+    func apply(_ events: [TandemEvent], in transaction: Transaction) async throws {
+        try await scheduleMail(mailable(after: events, in: transaction), in: transaction)
+        try await scheduleTimeouts(events.filter(\.isChatFollowUp).map(\.conversationID), in: transaction)
+        for event in events where event.typeValue == .conversationReopened {
+            try await RatingStore(database: transaction).didReopen(
+                event.conversationID, at: event.time, isByCentre: event.text("cause") != nil)
+        }
+    }
+
+    func resynchronize(in database: Database) async throws {
+        try await database.transaction {
+            try await scheduleMail(VisitorMailStore(database: $0).mailable(nil), in: $0)
+        }
+        let cluster = services.cluster.client(forChannel: WebChat.channel)
+        for state in [ConversationState.waiting, .alerting, .connected, .held, .parked] {
+            var cursor: String?
+            repeat {
+                let page = try await cluster.conversations(state: state, after: cursor, limit: 500)
+                let returned = page.items.filter { $0.followUp != nil && $0.mediaTypeValue == .chat }
+                try await scheduleTimeouts(returned.map(\.id), in: database)
+                cursor = page.nextCursor
+            } while cursor != nil
+        }
+    }
+
+    private func mailable(after events: [TandemEvent], in database: any SQLExecutor) async throws -> [String] {
+        let ids = events.filter { $0.text("from") == "agent" }.map(\.conversationID)
+        return ids.isEmpty ? [] : try await VisitorMailStore(database: database).mailable(ids)
+    }
+
+    private func scheduleMail(_ conversations: [String], in transaction: Transaction) async throws {
+        try await services.jobs.schedule(
+            UnreadRepliesJob.name, keys: conversations, at: services.now + UnreadReplies.pauseWhileAway,
+            in: transaction)
+    }
+
+    private func scheduleTimeouts(_ conversations: [String], in database: any SQLExecutor) async throws {
+        try await services.jobs.schedule(
+            ChatTimeoutJob.followUpName, keys: conversations, at: services.now, in: database)
+    }
+}
+
+extension TandemEvent {
+    fileprivate var conversationID: String { String(subject.trimmingPrefix("conversation/")) }
+
+    fileprivate var isChatFollowUp: Bool {
+        typeValue == .conversationWaiting && text("followUp") != nil && text("mediaType") == "chat"
+    }
+
+    fileprivate func text(_ field: String) -> String? { document["data"]?[field]?.text }
+}
