@@ -19,6 +19,7 @@ package enum Quality: RecordingObserver, ConversationProtector, RollbackRepair {
         CREATE INDEX CONCURRENTLY IF NOT EXISTS quality_interactions_protected ON quality_interactions (conversation)
         WHERE protection IS NOT NULL
         """,
+        "ALTER TABLE quality_interactions ADD reopened_at timestamptz, ADD returned_at timestamptz",
     ]
     package static let protectedConversations: SQL =
         "SELECT conversation FROM quality_interactions WHERE protection IS NOT NULL"

@@ -3,13 +3,13 @@ import Database
 import Foundation
 import TandemSDK
 
-/// Adds a row for each interaction that ends, and wakes its job.
+/// Adds a row for each interaction that ends, wakes its job, and records who reopens its conversation.
 struct InteractionConsumer: FeedConsumer {
     /// A resynchronization reads the conversations of this period.
     private static let catchUpPeriod: TimeInterval = 7 * 86_400
 
     let name = "quality"
-    let eventTypes: EventSelection = ["conversation.ended", "queue.handled"]
+    let eventTypes: EventSelection = ["conversation.ended", "conversation.reopened", "queue.handled"]
     let batchInterval = Duration.milliseconds(500)
     let services: Services
 
@@ -17,6 +17,11 @@ struct InteractionConsumer: FeedConsumer {
         let ends = events.filter { $0.typeValue == .conversationEnded }
         let store = InteractionStore(services, in: transaction)
         try await store.add(ends.map { (String($0.subject.trimmingPrefix("conversation/")), $0.time) })
+        for event in events where event.typeValue == .conversationReopened {
+            try await store.didReopen(
+                String(event.subject.trimmingPrefix("conversation/")), at: event.time,
+                isByCentre: event.document.string(at: "data", "cause") != nil)
+        }
         let handled = events.filter { $0.typeValue == .queueHandled }.compactMap {
             $0.document.string(at: "data", "conversation")
         }

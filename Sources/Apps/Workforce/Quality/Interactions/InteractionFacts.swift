@@ -14,6 +14,8 @@ struct InteractionFacts {
     private let began: Date
     private let segments: [Segment]
     private let hasCustomerMessage: Bool
+    /// Whether the conversation was reopened and ended again without a message.
+    private let isSilent: Bool
 
     init(_ interaction: QualityInteraction, _ conversation: Conversation, _ stores: QualityStores) async throws {
         let end = interaction.endedAt
@@ -29,6 +31,7 @@ struct InteractionFacts {
             segments.isEmpty || previous != nil
             ? try await conversation.messages(from: previous ?? .distantPast, to: end, stores).items : []
         hasCustomerMessage = messages.contains { $0.from == "customer" }
+        isSilent = previous != nil && messages.allSatisfy { $0.from == "system" }
         began =
             previous == nil
             ? conversation.createdAt
@@ -68,7 +71,7 @@ struct InteractionFacts {
             groups: try await Self.groups(of: agents, stores), codes: segments.compactMap(\.wrapUpCode),
             seconds: Int(seconds.rounded()))
         try await InteractionStore(services).setFacts(facts, of: id)
-        try await PolicyActions(stores: stores).apply(to: id, conversation)
+        try await PolicyActions(stores: stores).apply(to: id, conversation, isSilent: isSilent)
     }
 }
 

@@ -237,6 +237,16 @@ struct InteractionStore {
         try await scheduleJobs(for: rows)
     }
 
+    /// Records the first time after each end at which the centre reopened the conversation, or its customer returned.
+    func didReopen(_ conversation: String, at time: Date, isByCentre: Bool) async throws {
+        let column = isByCentre ? "reopened_at" : "returned_at"
+        try await database.query(
+            """
+            UPDATE quality_interactions SET \(raw: column) = \(time)
+            WHERE conversation = \(conversation) AND ended <= \(time) AND \(raw: column) IS NULL
+            """)
+    }
+
     func setFacts(_ facts: Facts, of id: Int) async throws {
         try await update(
             id,

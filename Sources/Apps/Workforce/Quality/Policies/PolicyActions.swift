@@ -7,7 +7,8 @@ import TandemSDK
 struct PolicyActions {
     let stores: QualityStores
 
-    func apply(to id: Int, _ conversation: Conversation) async throws {
+    /// - Parameter isSilent: leaves out surveys and evaluations, because there is nothing to rate.
+    func apply(to id: Int, _ conversation: Conversation, isSilent: Bool) async throws {
         let services = stores.services
         guard let interaction = try await InteractionStore(services).find(id)
         else { return }
@@ -18,12 +19,13 @@ struct PolicyActions {
             days.contains(nil) ? nil : days.compactMap(\.self).max().map { interaction.endedAt + 86_400 * Double($0) }
         }
         let retentions = acting.compactMap(\.document.retain)
+        let isRated = interaction.agent != nil && !isSilent
         var invitation: SurveyInvitation?
-        if let survey = acting.compactMap(\.document.survey).first, interaction.agent != nil {
+        if let survey = acting.compactMap(\.document.survey).first, isRated {
             invitation = try await SurveyInvitation(survey, after: interaction, conversation, stores)
         }
         var selections: [(Quotas.Selection, agent: String)] = []
-        for (policy, document) in acting where interaction.agent != nil {
+        for (policy, document) in acting where isRated {
             let agent = try await agent(meeting: document.criteria, in: interaction, conversation)
             selections += try await Quotas(stores: stores).selections(of: document, id: policy).map { ($0, agent) }
         }

@@ -61,7 +61,10 @@ struct SurveyInvitation {
         let recipient = message?.address.digest
         let store = SurveyStore(stores.services, in: transaction)
         var omission = omission
-        if let recipient, settings.quietDays > 0 {
+        try await transaction.lock("surveys/\(interaction.conversation)")
+        if try await store.hasInvited(forContactOf: interaction) {
+            omission = "The conversation was reopened, and the customer has already been invited to rate it."
+        } else if let recipient, settings.quietDays > 0 {
             try await transaction.lock("surveys/\(recipient)")
             let start = now - 86_400 * Double(settings.quietDays)
             if try await store.hasInvited(recipient, after: start) {

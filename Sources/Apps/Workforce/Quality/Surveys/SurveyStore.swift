@@ -78,6 +78,21 @@ struct SurveyStore {
             .isEmpty
     }
 
+    /// Whether an invitation was sent for another interaction of the same contact. Two belong to one contact if the
+    /// centre reopened the conversation between their ends, and the customer did not.
+    func hasInvited(forContactOf interaction: QualityInteraction) async throws -> Bool {
+        try await !database.query(
+            """
+            SELECT FROM quality_interactions earlier
+            JOIN quality_interactions later ON later.conversation = earlier.conversation AND later.ended > earlier.ended
+            JOIN surveys ON surveys.interaction IN (earlier.id, later.id) AND omission IS NULL
+            WHERE earlier.conversation = \(interaction.conversation) AND \(interaction.id) IN (earlier.id, later.id)
+                AND earlier.reopened_at < later.ended AND (earlier.returned_at < later.ended) IS NOT TRUE
+            LIMIT 1
+            """
+        ).isEmpty
+    }
+
     func add(_ new: Invitation) async throws {
         try await database.query(
             """
