@@ -4,7 +4,7 @@ import Foundation
 
 /// The contacts of queues and the statuses of agents, for planning.
 package struct RecordedDemand: Sendable {
-    /// All of them count at the contact's arrival.
+    /// All of them count at the contact's arrival. A follow-up needs an agent too, so it arrives when it returns.
     package struct Counts: Decodable, Sendable {
         package var offered = 0.0
         package var handled = 0.0
@@ -64,15 +64,17 @@ package struct RecordedDemand: Sendable {
         let range: SQL = "tstzmultirange(tstzrange(\(period.lowerBound), \(period.upperBound)))"
         return try await services.database.query(
             """
-            SELECT date_bin('15 minutes', offered, 'epoch') AS start, queue,
+            SELECT date_bin('15 minutes', arrived, 'epoch') AS start, queue,
                 CASE WHEN converted THEN 'callback' ELSE media END AS media, array_to_string(skills, ' ') AS skills,
                 count(*) AS offered, count(handled) AS handled,
                 coalesce(sum(coalesce(talk, 0) + coalesce(hold, 0) + coalesce(wrapup, 0))
                     FILTER (WHERE handled IS NOT NULL), 0) / 1000 AS handle_seconds,
                 count(exited) FILTER (WHERE target IS NOT NULL AND NOT (\(raw: Metric.isShortAbandon))) AS rated,
-                count(*) FILTER (WHERE outcome = 'answered' AND wait <= target) AS in_target
-            FROM \(sql: FactSource.legs.rows(in: range))
-            WHERE offered >= \(period.lowerBound) AND offered < \(period.upperBound) AND queue = ANY(\(queues))
+                count(*) FILTER (WHERE counted AND outcome = 'answered' AND wait <= target) AS in_target
+            FROM \(sql: FactSource.legs.rows(in: range)),
+                LATERAL (SELECT CASE WHEN role <> 'followUp' THEN offered
+                    WHEN part = 0 AND coalesce(outcome, 'answered') = 'answered' THEN began END AS arrived) AS arrival
+            WHERE arrived >= \(period.lowerBound) AND arrived < \(period.upperBound) AND queue = ANY(\(queues))
             GROUP BY 1, 2, 3, 4
             """
         ).map { row in

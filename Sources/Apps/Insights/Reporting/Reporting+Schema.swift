@@ -138,6 +138,12 @@ extension Reporting {
             ADD measured_responses float8, ADD open_response_ms float8, ADD longest_open_response_ms float8;
         """
 
+    /// Earlier releases have no follow-ups, so their roll-ups stay right with NULL in the new column.
+    static let repeatSchema =
+        "ALTER TABLE report_legs ADD repeated boolean;"
+        + ["queue", "skill", "code", "agent"].map { "ALTER TABLE report_\($0)_quarters ADD handled_again float8;" }
+        .joined()
+
     static let unmeasuredIndex =
         "CREATE INDEX CONCURRENTLY IF NOT EXISTS report_messages_began_idx1 ON report_messages (began) WHERE unmeasured"
 }

@@ -40,14 +40,29 @@ struct AwayReason: ConfigurationKind {
         try await ReportDimension.awayReason.setName(new.name, of: id, division: new.division, in: transaction)
     }
 
+    /// Returns the reasons by agent. The cluster takes any id, so this leaves out those that an agent cannot choose.
+    static func chosen(
+        by agents: [AgentActivity], in store: ConfigurationStore<Self>, _ database: Database
+    ) async throws -> [String: String] {
+        guard agents.contains(where: { $0.awayReason != nil }) else { return [:] }
+        let defined = Dictionary(try await store.readableDocuments(in: database).map { ($0.id, $0.document) }) { $1 }
+        return agents.reduce(into: [:]) { chosen, agent in
+            guard let id = agent.awayReason, let reason = defined[id] else { return }
+            if reason.division == nil || reason.division == agent.division { chosen[agent.id] = id }
+        }
+    }
+
     static func route(_ store: ConfigurationStore<Self>) -> Route {
         Route(
             .put, "/agents/{id}/away-reason", "Take an agent off queue, with a reason and its presence",
             access: .permission(.chooseAwayReasons)
         ) { (call: Call, user: Principal, choice: AwayReasonChoice) -> NoContent in
-            guard let reason = try await store.document(choice.awayReason), user.seesInCluster(reason.division ?? "")
-            else { throw Problem.invalid("/awayReason", "names no away reason of your divisions") }
-            try await call.services.cluster.client(for: user).setPresence(
+            let cluster = call.services.cluster.client(for: user)
+            let agent = try await cluster.agent(call["id"])
+            guard let reason = try await store.document(choice.awayReason, usableIn: agent.division) else {
+                throw Problem.invalid("/awayReason", "names no away reason that is shared or in the agent's division")
+            }
+            try await cluster.setPresence(
                 of: call["id"], to: Presence(rawValue: reason.presence.rawValue), onQueue: false,
                 awayReason: choice.awayReason)
             return NoContent()

@@ -27,10 +27,10 @@ struct LiveAgent: APIModel {
 
 extension LiveAgent {
     /// Leaves out memberships and work in other queues than the visible ones.
-    init(_ agent: AgentActivity, since: Date?, visibleQueues: Set<String>) {
+    init(_ agent: AgentActivity, since: Date?, awayReason: String?, visibleQueues: Set<String>) {
         self.init(
             id: agent.id, name: agent.name, queues: agent.queues.filter(visibleQueues.contains),
-            presence: agent.presence.rawValue, awayReason: agent.awayReason,
+            presence: agent.presence.rawValue, awayReason: awayReason,
             routingStatus: agent.routingStatus.rawValue,
             inHand: agent.inHand.filter { visibleQueues.contains($0.queue) }.map {
                 LiveWork(conversation: $0.conversation, mediaType: $0.mediaType, state: $0.state)

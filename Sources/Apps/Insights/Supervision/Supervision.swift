@@ -25,7 +25,7 @@ package enum Supervision: Feature {
         registry.add(thresholds)
         registry.add(awayReasons)
         registry.routes.append(AwayReason.route(awayReasons))
-        registry.routes.append(Wallboard.route(thresholds, activity))
+        registry.routes.append(Wallboard.route(thresholds, awayReasons, activity))
         registry.jobs.append(ThresholdJob(services: services, store: thresholds, activity: activity).kind)
         registry.feedConsumers.append(StatusTimes())
         registry.feedConsumers.append(WorkAlerts(services: services))

@@ -9,7 +9,8 @@ struct Wallboard: APIModel {
         "agentCount": FieldRule(note: "Includes the agents beyond agentLimit."),
         "agentMatches": FieldRule(note: "Those of agentCount who pass the filters. Absent if agentLimit is 0."),
         "agentsOnQueue": FieldRule(note: "Those of agentCount who are on queue and responding."),
-        "degraded": FieldRule(note: "The database is unavailable, so thresholds and status times are missing."),
+        "degraded": FieldRule(
+            note: "The database is unavailable, so thresholds, status times and reasons are missing."),
     ]
     /// The roles that the cluster requires for its activity routes.
     private static let readers: [ClusterRole] = [.admin, .supervisor, .integration, .reporting]
@@ -28,10 +29,13 @@ struct Wallboard: APIModel {
     let asOf: Date
     var degraded = false
 
-    static func route(_ store: ConfigurationStore<QueueThreshold>, _ activity: CentreActivity) -> Route {
+    static func route(
+        _ store: ConfigurationStore<QueueThreshold>, _ reasons: ConfigurationStore<AwayReason>,
+        _ activity: CentreActivity
+    ) -> Route {
         Route(.get, "/wallboard", "Read the queues and agents now", access: .permission(.readLive), query: query) {
             (call: Call, user: Principal) -> Wallboard in
-            var board = try await read(call.query, from: activity, for: user, call.services)
+            var board = try await read(call.query, from: activity, reasons, for: user, call.services)
             let stored = try await board.unlessDegraded {
                 try await store.readableDocuments(in: call.services.database)
             }
@@ -41,7 +45,8 @@ struct Wallboard: APIModel {
     }
 
     private static func read(
-        _ query: [String: String], from activity: CentreActivity, for user: Principal, _ services: Services
+        _ query: [String: String], from activity: CentreActivity, _ reasons: ConfigurationStore<AwayReason>,
+        for user: Principal, _ services: Services
     ) async throws -> Wallboard {
         guard user.clusterRoles.contains(where: readers.contains) else {
             throw Problem.forbidden("This needs one of the roles \(readers.map(\.rawValue).joined(separator: ", ")).")
@@ -70,7 +75,12 @@ struct Wallboard: APIModel {
             listed = try await activity.withCurrentWork(listed).filter { selection.includes($0, for: user) }
         }
         let starts = try await board.starts(of: listed, services)
-        board.agents = listed.map { LiveAgent($0, since: starts[$0.id], visibleQueues: visible) }
+        let away = try await board.unlessDegraded {
+            try await AwayReason.chosen(by: listed, in: reasons, services.database)
+        }
+        board.agents = listed.map {
+            LiveAgent($0, since: starts[$0.id], awayReason: away?[$0.id], visibleQueues: visible)
+        }
         board.agentMatches = listed.count + unlisted
         return board
     }

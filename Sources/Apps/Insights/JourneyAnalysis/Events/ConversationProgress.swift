@@ -44,9 +44,10 @@ struct ConversationProgress: Codable, Sendable {
         }
 
         if change == .leased || change == .waiting {
+            // The centre's reopening is outbound, also after a later snooze or transfer.
+            let usual = isOpen ? context["direction"] : data["followUp"] == nil ? nil : "outbound"
             context = fields("mediaType", "channel")
-            let isReopened = !isOpen && data["followUp"] != nil
-            context["direction"] = isReopened ? "outbound" : data["direction"]?.text ?? "inbound"
+            context["direction"] = data["direction"]?.text ?? usual ?? "inbound"
             if !isOpen, context["direction"] == "outbound" { emit(.outboundInitEvent, fields("queue")) }
             if !isOpen { emit(.customerStartEvent) }
             isOpen = true

@@ -24,7 +24,7 @@ extension Metric {
     ]
     static let ofHandling: [Metric] = [
         handled, handleSeconds, averageHandleSeconds, talkSeconds, averageTalkSeconds, holdSeconds, averageHoldSeconds,
-        afterContactWorkSeconds, averageAfterContactWorkSeconds,
+        afterContactWorkSeconds, averageAfterContactWorkSeconds, handledAgain,
     ]
     private static let ofHandOffs: [Metric] = [transfers, transferRate, consults, declined, unanswered]
     static let ofOutcomes: [Metric] = [
@@ -127,8 +127,13 @@ extension Metric {
     // MARK: Handling
 
     private static let handled = Metric(
-        "handled", "Handled", "Agents' parts in interactions that are finished, including after-contact work.",
+        "handled", "Handled",
+        "Agents' finished parts, including after-contact work. A transfer, a snooze and a reopening each add a part.",
         Measure("handled", at: "handled"))
+    private static let handledAgain = Metric(
+        "handledAgain", "Handled again",
+        "Handled parts in which a snoozed or reopened conversation was back with an agent who had had it before.",
+        Measure("handled_again", at: "handled", if: "repeated"))
     private static let handleSeconds = Metric(
         "handleSeconds", "Handle time", "Talk, hold and after-contact work of the handled parts.",
         Measure("handle_ms", at: "handled", milliseconds: "talk + hold + wrapup"))

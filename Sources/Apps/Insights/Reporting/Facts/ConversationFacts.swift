@@ -44,6 +44,13 @@ package struct ConversationFacts: Encodable {
             }) == true {
                 legs[index].converted = true
             }
+            if leg.role == "followUp" {
+                let tickets = interactions[found].first..<leg.ticket
+                let isKnown = legs.contains {
+                    tickets.contains($0.ticket) && $0.agent == leg.agent && $0.answered != nil
+                }
+                legs[index].repeated = isKnown ? true : nil
+            }
             if let code = interactions[found].codes?["\(leg.ticket).\(leg.attempt)"], !leg.agent.isEmpty {
                 legs[index].code = code
             }

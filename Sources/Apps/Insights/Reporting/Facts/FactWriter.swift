@@ -84,7 +84,7 @@ struct FactWriter {
     /// - Parameter periods: in order for each agent.
     func start(_ periods: [StatusPeriod]) async throws {
         guard !periods.isEmpty else { return }
-        let byAgent = Dictionary(grouping: periods) { $0.agent }
+        let byAgent = Dictionary(grouping: try await withDefinedReasons(periods)) { $0.agent }
         let wanted: SQL = "agent = ANY(\(Array(byAgent.keys))) AND ended IS NULL"
         let open = Dictionary(grouping: try await StatusPeriod.read(wanted, in: transaction)) { $0.agent }
         var changes = Changes<StatusPeriod>()
@@ -94,6 +94,25 @@ struct FactWriter {
             changes.add(from: open[agent] ?? [], to: rows)
         }
         try await save(changes)
+    }
+
+    /// The cluster takes any id as an away reason. One that the agent's division cannot choose counts as no reason.
+    private func withDefinedReasons(_ periods: [StatusPeriod]) async throws -> [StatusPeriod] {
+        let named = Set(periods.compactMap(\.away)).subtracting([""])
+        guard !named.isEmpty else { return periods }
+        let rows = try await transaction.query(
+            "SELECT id, division FROM report_names WHERE kind = 'awayReason' AND id = ANY(\(Array(named)))")
+        let defined: [(id: String, division: String?)] = try rows.map {
+            (try $0.get("id"), try $0.optional("division"))
+        }
+        return periods.map { period in
+            var checked = period
+            let isDefined = defined.contains {
+                $0.id == period.away && $0.division ?? period.division == period.division
+            }
+            if !isDefined { checked.away = "" }
+            return checked
+        }
     }
 
     /// Adds each change to its quarter-hour, and subtracts it from its group's row at infinity.

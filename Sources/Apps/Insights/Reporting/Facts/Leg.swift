@@ -37,6 +37,8 @@ struct Leg: Fact {
     var requeued: Date?
     /// True for a call that became a callback or a voicemail. Its medium stays the first.
     var converted: Bool?
+    /// True for a follow-up whose agent has already had a part in the interaction.
+    var repeated: Bool?
     /// When a counted entry was offered, and when its wait ended.
     var offered: Date?
     var exited: Date?

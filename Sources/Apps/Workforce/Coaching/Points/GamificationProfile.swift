@@ -18,6 +18,23 @@ enum PerformanceMetric: String, Choice {
         default: "agents"
         }
     }
+
+    /// The columns of its view that ``value(in:)`` reads.
+    var columns: [String] { view == "agents" ? [rawValue, "handled", "handledAgain"] : [rawValue] }
+
+    /// Returns the value that earns points. Work that returns to the same agent adds its time but does not count again,
+    /// so that snoozing and reopening neither raise a count nor lower an average.
+    func value(in row: [String: Double]) -> Double? {
+        let handled = row["handled"] ?? 0
+        let distinct = handled - (row["handledAgain"] ?? 0)
+        switch self {
+        case .handled: return distinct
+        case .averageHandleSeconds, .averageTalkSeconds, .averageHoldSeconds, .averageAfterContactWorkSeconds,
+            .transferRate:
+            return distinct > 0 ? row[rawValue].map { $0 * handled / distinct } : nil
+        case .promptRate, .occupancy, .adherence, .conformance, .averageScore, .satisfaction, .nps: return row[rawValue]
+        }
+    }
 }
 
 /// Who competes, and the points for each day's results.

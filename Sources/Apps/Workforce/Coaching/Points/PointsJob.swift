@@ -86,14 +86,14 @@ struct PointsJob {
             first.timeZone = profile.timeZone
             first.limit = 5_000
             first.groupBy = ["agent"]
-            first.columns = objectives.map(\.metric.rawValue)
+            first.columns = Set(objectives.flatMap(\.metric.columns)).sorted()
             var next: ReportQuery? = first
             while let query = next {
                 let page = try await Reports(services).run(query, as: reader, budget: .job)
                 for objective in objectives {
                     let type = page.columns.first { $0.id == objective.metric.rawValue }?.type
                     for row in page.rows {
-                        guard let agent = row.key["agent"], let value = row.numbers[objective.metric.rawValue],
+                        guard let agent = row.key["agent"], let value = objective.metric.value(in: row.numbers),
                             type != .count || value > 0
                         else { continue }
                         found.append(
