@@ -11,6 +11,11 @@ struct ChatContentTests {
         #expect(ChatMarkup.unchanged.rewrite(text) == text)
     }
 
+    @Test func `markup needs no spaces in scripts that have none`() {
+        let text = "请看https://a.example/b，**周五**前填[表](https://a.example/c)。**환불**을 长*宽*高"
+        #expect(ChatMarkup.plain.rewrite(text) == "请看https://a.example/b，周五前填表 (https://a.example/c)。환불을 长*宽*高")
+    }
+
     @Test(arguments: [
         "2**3**4", "**** **** 4242", "Pa**ss**1", "**a\nb**", "** a **", "*yes* and _no_", "[a](javascript:b)",
         "https://a.example/(**b**)", "", "\n\n", "**", "`", "a\r\nb",

@@ -79,6 +79,12 @@ struct SafeHTMLTests {
         #expect(safe.text == "Hello\n\n3. One\n   - Inner\n4. Two (https://shop.example/r)\n\n> Said\n\n[map.png]")
     }
 
+    @Test func `crossed-out text is marked in the text, and a right-to-left line in the HTML`() throws {
+        #expect(try layout("Was <s>49</s>, now 39").text == "Was ~49~, now 39")
+        #expect(
+            SafeHTML(text: "1 שלום\nAnn שלום").markup == #"<div dir="rtl">1 שלום</div><div dir="auto">Ann שלום</div>"#)
+    }
+
     @Test func `a forward embeds each picture once, and attaches the other files`() throws {
         let sender = MailParty(address: "zoe@customer.example")
         let photo = ComposedMail.File(name: "photo.png", contentType: "image/png", content: [1, 2])

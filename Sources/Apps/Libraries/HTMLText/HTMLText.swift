@@ -97,6 +97,9 @@ package struct HTMLText {
         case ("li", true): pendingMarker = nil
         case ("img", false) where style == .alternative:
             write("[\(element.attribute("alt").flatMap { $0.isEmpty ? nil : $0 } ?? "Picture")]")
+        case ("s", _), ("del", _), ("strike", _):
+            // Without any marker, a crossed-out price would read as valid.
+            if style == .alternative { write("~") }
         case ("a", false): linkStart = output.count
         case ("a", true): writeTarget(of: element)
         default: break

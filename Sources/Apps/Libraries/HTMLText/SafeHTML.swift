@@ -38,8 +38,16 @@ package struct SafeHTML: Sendable {
         for line in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline) {
             let spaced = line.replacingOccurrences(of: "  ", with: "\u{A0} ")
             let content: Token = line.allSatisfy(\.isWhitespace) ? .open(Element(tag: "br")) : .text(spaced)
-            tokens += [.open(Element(tag: "div", attributes: ["dir": "auto"])), content, .close("div")]
+            tokens += [
+                .open(Element(tag: "div", attributes: ["dir": Self.direction(of: line)])), content, .close("div"),
+            ]
         }
+    }
+
+    /// A line's first letter decides. Some mail programs ignore `auto`, so right to left is stated.
+    private static func direction(of line: Substring) -> String {
+        let first = line.unicodeScalars.first { $0.properties.isAlphabetic }?.value ?? 0
+        return [0x590...0x8FF, 0xFB1D...0xFDFF, 0xFE70...0xFEFC].contains { $0.contains(first) } ? "rtl" : "auto"
     }
 
     /// A fragment for the body of a page.

@@ -13,6 +13,7 @@ package enum ChatMarkup: Sendable {
     private static let markers = ["**", "~~", "`", "*", "_"]
     private static let openers = Set("([{\"'“‘„«¿¡、。，：（「".unicodeScalars)
     private static let closers = Set(")]}\"'”’“».,;:!?…、。，：！？）」".unicodeScalars)
+    private static let addressEnds = Set("、。，：；！？（）「」『』【】《》".unicodeScalars)
 
     init(for account: any ChannelAccount) {
         self = (account as? any FormattingAccount)?.markup ?? (account.mediaType == "email" ? .unchanged : .plain)
@@ -39,8 +40,9 @@ package enum ChatMarkup: Sendable {
         var result = ""
         var index = line.startIndex
         while index < line.endIndex {
-            let isAtWord = index == line.startIndex || Self.isEdge(line[index - 1], among: Self.openers)
             let rest = line[index...].prefix(Self.spanLimit)
+            let isAtWord =
+                index == line.startIndex || Self.isEdge(line[index - 1], among: Self.openers, of: Self.marker(at: rest))
             let piece = isAtWord ? Self.link(at: rest) ?? span(at: rest, inside: open) ?? Self.address(at: rest) : nil
             result += piece?.text ?? String(line[index])
             index = piece?.end ?? index + 1
@@ -49,15 +51,14 @@ package enum ChatMarkup: Sendable {
     }
 
     private func span(at text: Text, inside open: [String]) -> (text: String, end: Int)? {
-        guard let marker = Self.markers.first(where: { text.starts(with: $0.unicodeScalars) }), !open.contains(marker)
-        else { return nil }
+        guard let marker = Self.marker(at: text), !open.contains(marker) else { return nil }
         let width = marker.unicodeScalars.count
         let start = text.startIndex + width
         func isContent(_ index: Int) -> Bool { !text[index].properties.isWhitespace && text[index] != text.first }
         guard start < text.endIndex, isContent(start) else { return nil }
         let end = (start + 1..<text.endIndex).first { end in
             text[end...].starts(with: marker.unicodeScalars) && isContent(end - 1)
-                && (end + width == text.endIndex || Self.isEdge(text[end + width], among: Self.closers))
+                && (end + width == text.endIndex || Self.isEdge(text[end + width], among: Self.closers, of: marker))
         }
         guard let end else { return nil }
         let content =
@@ -78,12 +79,21 @@ package enum ChatMarkup: Sendable {
         guard ["http://", "https://", "www."].contains(where: { text.starts(with: $0.unicodeScalars) }) else {
             return nil
         }
-        let address = text.prefix { !$0.properties.isWhitespace }
+        let address = text.prefix { !$0.properties.isWhitespace && !addressEnds.contains($0) }
         return (string(address), address.endIndex)
     }
 
-    private static func isEdge(_ scalar: Unicode.Scalar, among punctuation: Set<Unicode.Scalar>) -> Bool {
-        scalar.properties.isWhitespace || punctuation.contains(scalar)
+    private static func marker(at text: Text) -> String? { markers.first { text.starts(with: $0.unicodeScalars) } }
+
+    /// In Thai, Chinese, Japanese and Korean, a word can end anywhere. A single star there is a multiplication sign.
+    private static func isEdge(
+        _ scalar: Unicode.Scalar, among punctuation: Set<Unicode.Scalar>, of marker: String?
+    ) -> Bool {
+        switch scalar.value {
+        case _ where scalar.properties.isWhitespace || punctuation.contains(scalar): true
+        case 0x0E00...0x0EFF, 0x3000...0x9FFF, 0xAC00...0xD7AF, 0xFF00...0xFFEF: marker != "*" && marker != "_"
+        default: false
+        }
     }
 
     private static func string(_ text: Text) -> String { String(String.UnicodeScalarView(text)) }
