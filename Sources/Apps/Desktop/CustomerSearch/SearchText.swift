@@ -1,15 +1,14 @@
+import AppCore
 import Foundation
 
 /// Normalizes customers' data and typed queries in the same way, so that spelling differences do not matter.
 package enum SearchText {
     /// Words after these are ignored.
     private static let termLimit = 8
-    /// Letters that Unicode does not decompose, and punctuation that people type in several ways.
-    private static let replacements: [Unicode.Scalar: String] = [
-        "ß": "ss", "æ": "ae", "œ": "oe", "ø": "o", "ł": "l", "đ": "d", "ð": "d", "þ": "th", "ı": "i", "ħ": "h",
-        "ς": "σ",
+    /// Includes punctuation that people type in several ways. The stored index has this form, and not a `searchKey`.
+    private static let replacements = String.plainLetters.merging([
         "'": "", "’": "", "ʼ": "", ",": " ", "<": " ", ">": " ", "\"": " ",
-    ]
+    ]) { letter, _ in letter }
     private static let transcriptions: [Character: String] = ["ä": "ae", "ö": "oe", "ü": "ue", "ø": "oe", "å": "aa"]
 
     /// Returns the text to index. Every word has a space on both sides.

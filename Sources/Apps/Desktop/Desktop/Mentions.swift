@@ -1,3 +1,5 @@
+import AppCore
+
 /// Finds the colleagues whom a text names as `@Full Name` or `@username`.
 package struct Mentions: Sendable {
     package struct Colleague: Equatable, Sendable {
@@ -27,20 +29,38 @@ package struct Mentions: Sendable {
 
     /// Returns each colleague once, in the order of the text, with the mention as it was written.
     ///
-    /// The longest handle wins. A name that two colleagues have, and the `@` of a mail address, mention nobody.
+    /// The longest name or username wins, and its accents can be left out. A name that fits two colleagues equally, and
+    /// the `@` of a mail address, mention nobody.
     package func find(in text: String) -> [(colleague: Colleague, text: String)] {
-        let handles = colleagues.flatMap { [(handle(of: $0), $0), ($0.username, $0)] }
-            .map { (text: $0.lowercased(), length: $0.count, colleague: $1) }.sorted { $0.length > $1.length }
+        let keys = Set(colleagues.flatMap { [$0.name.searchKey, $0.username.searchKey] })
+        let starts = Set(keys.flatMap { key in key.indices.map { String(key[...$0]) } })
         var found: [(colleague: Colleague, text: String)] = []
         for start in text.indices where text[start] == "@" && !(text[..<start].last.map(Self.isWordPart) ?? false) {
             let rest = text[text.index(after: start)...]
-            let match = handles.first {
-                rest.prefix($0.length).lowercased() == $0.text && !Self.continuesWord(rest.dropFirst($0.length))
+            var key = ""
+            var written: Substring?
+            for end in rest.indices {
+                key += String(rest[end]).searchKey
+                guard starts.contains(key) else { break }
+                if keys.contains(key), !Self.continuesWord(rest[end...].dropFirst()) { written = rest[...end] }
             }
-            guard let match, !found.contains(where: { $0.colleague == match.colleague }) else { continue }
-            found.append((match.colleague, "@" + rest.prefix(match.length)))
+            guard let written, let match = colleague(named: String(written)),
+                !found.contains(where: { $0.colleague == match })
+            else { continue }
+            found.append((match, "@" + written))
         }
         return found
+    }
+
+    /// Prefers the exact spelling, and then a username to a name.
+    private func colleague(named written: String) -> Colleague? {
+        for form: (String) -> String in [{ $0.lowercased() }, { $0.searchKey }] {
+            for handle in [\Colleague.username, \.name] {
+                let matches = colleagues.filter { form($0[keyPath: handle]) == form(written) }
+                if !matches.isEmpty { return matches.count == 1 ? matches.first : nil }
+            }
+        }
+        return nil
     }
 
     /// Scripts without letter case are mostly written without spaces, so their letters do not continue a word.

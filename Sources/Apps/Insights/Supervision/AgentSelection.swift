@@ -32,7 +32,7 @@ struct AgentSelection {
     init(_ query: [String: String]) {
         limit = query["agentLimit"].flatMap { Int($0) } ?? Self.usualLimit
         queue = query["queue"]
-        name = query["agentName"]?.lowercased()
+        name = query["agentName"]?.searchKey
         status = query["agentStatus"]
         sort = query["agentSort"].map { String($0.trimmingPrefix("-")) }
         isReversed = sort != query["agentSort"]
@@ -42,7 +42,7 @@ struct AgentSelection {
 
     func includes(_ agent: AgentActivity, for viewer: Principal) -> Bool {
         viewer.seesInCluster(agent.division) && queue.map(agent.queues.contains) ?? true
-            && (status == nil || status == agent.status) && name.map { agent.name.lowercased().contains($0) } ?? true
+            && (status == nil || status == agent.status) && name.map { agent.name.searchKey.contains($0) } ?? true
     }
 
     /// - Parameter starts: when the agents' statuses began. By time, those without one come last.
@@ -55,15 +55,10 @@ struct AgentSelection {
                 case "time": starts[agent.id].map { -$0.timeIntervalSince1970 }
                 default: nil
                 }
-            return (rank.map { $0 * sign } ?? .infinity, sort == nil ? "" : Self.sortKey(agent.name), agent.id)
+            return (rank.map { $0 * sign } ?? .infinity, sort == nil ? "" : agent.name.searchKey, agent.id)
         }
         var order = agents.indices.sorted { keys[$0] < keys[$1] }
         if sort == "name", isReversed { order.reverse() }
         return order.prefix(limit).map { agents[$0] }
-    }
-
-    private static func sortKey(_ name: String) -> String {
-        let isASCII = name.utf8.allSatisfy { $0 < 0x80 }
-        return (isASCII ? name : name.folding(options: .diacriticInsensitive, locale: nil)).lowercased()
     }
 }

@@ -57,11 +57,11 @@ final class DirectoryRoutes: Sendable {
         init(_ entry: DirectoryEntry, external: ExternalUser? = nil) {
             self.entry = entry
             self.external = external
-            name = entry.name.searchable
+            name = entry.name.searchKey
             text =
                 ([entry.name, entry.department, entry.title, entry.number, entry.directNumber].compactMap(\.self)
                 + entry.skills)
-                .joined(separator: "\n").searchable
+                .joined(separator: "\n").searchKey
         }
     }
 
@@ -116,7 +116,7 @@ final class DirectoryRoutes: Sendable {
     @Sendable private func search(_ call: Call, _ user: Principal) async throws -> DirectoryPage {
         let index = try await index.value(for: true, now: services.now) { try await loads.value(for: true) }
         let systems = index.systems.filter { $0.document.isVisible(to: user) }
-        let words = (call.query["q"] ?? "").searchable.split(separator: " ").map { Array($0.utf8) }
+        let words = (call.query["q"] ?? "").searchKey.split(separator: " ").map { Array($0.utf8) }
         let users = call.query["users"].map { Set($0.split(separator: ",").map(String.init)) }
         let system = call.query["system"]
         let kind = call.query["kind"]
@@ -216,11 +216,5 @@ final class DirectoryRoutes: Sendable {
         return Dictionary(agents.map { ($0.id, ($0.skills ?? []).map { names[$0.skill] ?? $0.skill }) }) {
             first, _ in first
         }
-    }
-}
-
-extension String {
-    fileprivate var searchable: String {
-        folding(options: [.caseInsensitive, .diacriticInsensitive], locale: nil).lowercased()
     }
 }

@@ -44,7 +44,7 @@ package struct Snippet: APIModel {
         var isInWord = false
         for character in text.split(whereSeparator: \.isWhitespace).joined(separator: " ") {
             let joins =
-                (character.isLetter || character.isNumber)
+                (character.isLetter || character.isNumber || (isInWord && String(character).searchKey.isEmpty))
                 && !character.unicodeScalars.contains(where: SearchTerm.standsAlone)
             if joins, isInWord { pieces[pieces.count - 1].append(character) } else { pieces.append(String(character)) }
             isInWord = joins
