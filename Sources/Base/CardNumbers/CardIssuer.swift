@@ -1,5 +1,5 @@
 /// A card network, recognized by the first digits of a number.
-package enum CardIssuer: String, Sendable {
+package enum CardIssuer: String, Sendable, Codable {
     case visa, mastercard, amex, discover, diners, jcb, unionpay, maestro, mir, rupay, elo, troy
 
     /// The ranges of the first four digits. The first match applies.
@@ -30,15 +30,15 @@ package enum CardIssuer: String, Sendable {
 
     /// The Luhn check of ISO/IEC 7812-1.
     package static func hasCheckDigit(_ digits: [UInt8]) -> Bool {
-        var sum = 0
-        for (offset, digit) in digits.reversed().enumerated() {
-            let value = Int(digit) * (offset % 2 + 1)
-            sum += value / 10 + value % 10
-        }
-        return sum % 10 == 0
+        digits.reversed().enumerated().reduce(0) { $0 + luhnTerm($1.element, isDoubled: $1.offset % 2 == 1) } % 10 == 0
     }
 
-    private func issues(length: Int) -> Bool {
+    static func luhnTerm(_ digit: UInt8, isDoubled: Bool) -> Int {
+        let value = Int(digit) * (isDoubled ? 2 : 1)
+        return value / 10 + value % 10
+    }
+
+    func issues(length: Int) -> Bool {
         switch self {
         case .visa: length == 13 || length == 16 || length == 19
         case .amex: length == 15

@@ -27,6 +27,15 @@ extension CardMask {
             members.map { .init($0.name, $0.name == "input" ? request($0.value) : masked[$0.name] ?? $0.value) })
     }
 
+    /// Masks the names of a message's attachments.
+    package func fileNames(in message: JSONValue) -> JSONValue {
+        guard let members = message.members, let attachments = message["attachments"] else { return message }
+        let masked = Self.map(attachments, name: "") { name, value in
+            name == "name" ? value.text.map { .text(fileName($0)) } ?? value : value
+        }
+        return .object(members.map { $0.name == "attachments" ? .init($0.name, masked) : $0 })
+    }
+
     /// Masks fields of text as a document.
     package func fields(_ fields: [String: String]) -> [String: String] {
         guard isEnabled else { return fields }

@@ -15,6 +15,8 @@ struct NumberFinder {
     private static let addressLimit = 500
 
     let text: ScannedText
+    /// A file's name has no spaces to rely on, so a word that touches a number does not make it a code.
+    var isFileName = false
     private var groups: [ScannedText.Group] { text.groups }
 
     /// In order of their starts, then of their ends. They can overlap.
@@ -32,7 +34,7 @@ struct NumberFinder {
                 guard digits.count >= CardIssuer.lengths.lowerBound, let issuer = CardIssuer(number: digits),
                     isLaidOut(first...last), !isOtherNumber(first...last, digits)
                 else { continue }
-                let range = range(of: first...last)
+                let range = text.range(of: first...last)
                 while passedAccounts < accounts.count, accounts[passedAccounts].upperBound <= range.lowerBound {
                     passedAccounts += 1
                 }
@@ -42,10 +44,6 @@ struct NumberFinder {
             }
         }
         return found
-    }
-
-    private func range(of window: ClosedRange<Int>) -> Range<Int> {
-        groups[window.lowerBound].range.lowerBound..<groups[window.upperBound].range.upperBound
     }
 
     private func separators(in window: ClosedRange<Int>) -> Set<Unicode.Scalar> {
@@ -77,7 +75,7 @@ struct NumberFinder {
         let run = run(around: window)
         let isTyped = separators.isSubset(of: [" ", "-", "."])
         let sizes = groups[window].map(\.count)
-        lazy var isNamed = text.mentionsPayment(near: range(of: window))
+        lazy var isNamed = text.mentionsPayment(near: text.range(of: window))
         if isAsPrinted(window) { return isTyped || run.count <= window.count + 3 || isNamed }
         guard run.lowerBound == window.lowerBound, window.count > 2 || separators.isDisjoint(with: [".", ","]) else {
             return false
@@ -86,7 +84,7 @@ struct NumberFinder {
     }
 
     private func isOtherNumber(_ window: ClosedRange<Int>, _ digits: [UInt8]) -> Bool {
-        let range = range(of: window)
+        let range = text.range(of: window)
         if isPhoneNumber(window) || isTrackingNumber(run(around: window)) { return true }
         if isAsPrinted(window), separators(in: window) != ["-"] { return false }
         if isInCode(range) || isInAddress(range) { return true }
@@ -117,22 +115,23 @@ struct NumberFinder {
         let sizes = groups[run].map(\.count)
         let length = sizes.reduce(0, +)
         guard length >= 20, sizes.dropLast().allSatisfy({ $0 == 4 }) else { return false }
-        let start = groups[run].prefix(2).flatMap(text.digits)
+        let start = groups[run].prefix(2).flatMap { text.digits(of: $0) }
         if start.starts(with: [0, 0, 3, 4, 0]) { return true }
         if start.first == 9, length == 22 || length == 26, (1...6).contains(start[1]) { return true }
         if start.starts(with: [4, 2, 0]), length == 30 || length == 34 { return true }
-        let label = text.label(before: range(of: run).lowerBound)
-        return label.map(Vocabulary.tracking.contains) == true && !text.mentionsPayment(near: range(of: run))
+        let label = text.label(before: text.range(of: run).lowerBound)
+        return label.map(Vocabulary.tracking.contains) == true && !text.mentionsPayment(near: text.range(of: run))
     }
 
     /// Whether letters touch it, directly or through a hyphen, as in an order's code or a UUID.
-    private func isInCode(_ range: Range<Int>) -> Bool {
+    func isInCode(_ range: Range<Int>) -> Bool {
         func touches(_ index: Int, _ step: Int) -> Bool {
             let isJoined = text[index] == "-" || text[index] == "_"
             return text[isJoined ? index + step : index]?.isLatinLetter == true
         }
         func isCode(_ word: String?) -> Bool {
             guard let word, word.count > 1, !word.allSatisfy(\.isHexDigit) || word == "cc" else { return true }
+            if isFileName { return Vocabulary.otherNumbers.contains(word) }
             return !Vocabulary.payment.contains(word) && !Vocabulary.fillers.contains(word)
         }
         return (touches(range.lowerBound - 1, -1) && isCode(text.words(before: range.lowerBound).first))
@@ -140,8 +139,8 @@ struct NumberFinder {
     }
 
     /// Whether it is part of a mail address, or of a link that does not name it as a card.
-    private func isInAddress(_ range: Range<Int>) -> Bool {
-        if text[range.upperBound] == "@" { return true }
+    func isInAddress(_ range: Range<Int>) -> Bool {
+        if text[range.upperBound] == "@" { return !isFileName }
         let before = text.scalars[..<range.lowerBound].suffix(Self.addressLimit)
         let start = before.lastIndex { $0.properties.isWhitespace } ?? before.startIndex
         let isLink = (start..<range.lowerBound).contains { text.scalars[$0...].starts(with: "://".unicodeScalars) }

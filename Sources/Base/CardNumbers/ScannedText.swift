@@ -7,6 +7,8 @@ struct ScannedText {
     }
 
     static let bullet: Unicode.Scalar = "•"
+    /// The characters that can separate the groups of one number, besides spaces.
+    static let marks = "-.,/_|*:;>·、，．".unicodeScalars
     /// How far the search for related words reaches.
     static let reach = 80
 
@@ -36,13 +38,35 @@ struct ScannedText {
 
     func digits(of group: Group) -> [UInt8] { scalars[group.range].compactMap(\.digit) }
 
+    func digits(of window: ClosedRange<Int>) -> [UInt8] { scalars[range(of: window)].compactMap(\.digit) }
+
+    /// Returns the number of digits in these groups.
+    func length(of window: ClosedRange<Int>) -> Int { groups[window].reduce(0) { $0 + $1.count } }
+
+    func range(of window: ClosedRange<Int>) -> Range<Int> {
+        groups[window.lowerBound].range.lowerBound..<groups[window.upperBound].range.upperBound
+    }
+
+    /// Returns the places where adjacent groups have exactly these digits.
+    func ranges(of number: [UInt8]) -> [Range<Int>] {
+        groups.indices.compactMap { first in
+            var last = first
+            while length(of: first...last) < number.count, separator(after: last) != nil { last += 1 }
+            let isMatch = length(of: first...last) == number.count && digits(of: first...last) == number
+            return isMatch ? range(of: first...last) : nil
+        }
+    }
+
+    /// The lengths of the rows of bullets.
+    var bulletRuns: [Int] { scalars.split { $0 != Self.bullet }.map(\.count) }
+
     /// Returns the mark between a group and the next one, a space or a line feed. Nil if they are further apart.
     func separator(after index: Int) -> Unicode.Scalar? {
         guard index >= 0, index + 1 < groups.count else { return nil }
         let gap = scalars[groups[index].range.upperBound..<groups[index + 1].range.lowerBound]
         guard gap.count <= 8 else { return nil }
         let marks = gap.filter { !$0.isInvisible && !$0.properties.isWhitespace }.map { $0.isDash ? "-" : $0 }
-        guard marks.count <= 2, marks.allSatisfy("-.,/_|*:;>·、，．".unicodeScalars.contains) else { return nil }
+        guard marks.count <= 2, marks.allSatisfy(Self.marks.contains) else { return nil }
         return gap.contains("\n") ? "\n" : marks.first ?? " "
     }
 

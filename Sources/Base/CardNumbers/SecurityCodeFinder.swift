@@ -85,7 +85,7 @@ struct SecurityCodeFinder {
         return (1...12).contains(month) && (groups[index].count == 2 || isLong)
     }
 
-    private func isAmount(_ range: Range<Int>) -> Bool {
+    func isAmount(_ range: Range<Int>) -> Bool {
         let around = [range.lowerBound - 1, range.upperBound, range.upperBound + 1].compactMap { text[$0] }
         let hasCents =
             text[range.upperBound] == "." && text[range.upperBound + 2]?.digit != nil

@@ -16,6 +16,17 @@ enum Vocabulary {
             facture pedido factura
             """))
 
+    /// Further words before numbers that are too short for a whole card, but not for a piece of one.
+    static let shortNumbers = words(
+        "call ring reach text sms whatsapp cell landline extension account customer member room zip postcode")
+
+    /// Words that can precede a later piece of a card number.
+    static let continuing = words(
+        """
+        hi hello then next last second third fourth other remaining rest half part ends ending with in continued card \
+        eight dann zweite letzten teil
+        """)
+
     static let tracking = words(
         "tracking parcel shipment consignment waybill usps fedex dhl ups sendung sendungsnummer suivi seguimiento")
 

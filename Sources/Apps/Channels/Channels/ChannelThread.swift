@@ -16,6 +16,8 @@ package struct ChannelThread: Decodable, Sendable {
     let conversation: String?
     /// The time of the customer's newest private message.
     let receivedAt: Date?
+    /// A ``ThreadTrail`` as JSON.
+    let cardTrail: String?
 
     static func read(_ id: String, in database: some SQLExecutor) async throws -> ChannelThread? {
         try await database.query("SELECT * FROM channel_threads WHERE id = \(id)").first?.decode(ChannelThread.self)

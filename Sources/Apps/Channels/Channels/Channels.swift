@@ -136,6 +136,7 @@ package enum Channels: ServiceLineSource {
         "ALTER TABLE channel_outgoing ADD COLUMN trace_id text;",
         "ALTER TABLE channel_outgoing ADD COLUMN started_at timestamptz;",
         "ALTER TABLE consents ADD COLUMN renewed_at timestamptz, ADD COLUMN renewed_by text;",
+        "ALTER TABLE channel_threads ADD COLUMN card_trail text;",
     ]
 
     package static func declare(in declarations: inout Registry.Declarations) {

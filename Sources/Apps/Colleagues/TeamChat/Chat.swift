@@ -1,5 +1,6 @@
 import AppCore
 import Database
+import MessageStore
 
 /// One chat, for two users or a group.
 struct Chat: Sendable {
@@ -20,7 +21,16 @@ struct Chat: Sendable {
         conversation: String? = nil,
         in transaction: Transaction
     ) async throws -> Int {
-        let text = try await services.masked(text)
+        let text = try await services.masked(
+            text,
+            following: { limit in
+                try await transaction.query(
+                    """
+                    SELECT text FROM team_messages WHERE chat = \(id) AND author = \(user.id) AND kind = 'text'
+                    ORDER BY number DESC LIMIT \(limit)
+                    """
+                ).map { try $0.get("text") }
+            })
         let number: Int = try await transaction.query(
             """
             WITH chat AS (UPDATE team_chats SET last_message = last_message + 1, updated = \(services.now)

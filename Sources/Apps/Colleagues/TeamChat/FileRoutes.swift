@@ -33,7 +33,7 @@ struct FileRoutes: Sendable {
         try Self.uploads.take(member.user.id, now: call.services.now)
         let reservation = try Self.transfers.reserve(Attachments.sizeLimit, for: member.user.id)
         defer { withExtendedLifetime(reservation) {} }
-        let name = FileType.safeName(call.query["name"] ?? "")
+        let name = try await call.services.masked(FileType.safeName(call.query["name"] ?? "")) { $0.fileName($1) }
         let content = try await call.bytes(limit: Attachments.sizeLimit)
         let file = TeamFile(
             id: Signer.randomID(), name: name,

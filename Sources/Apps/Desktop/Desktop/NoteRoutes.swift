@@ -45,7 +45,8 @@ enum NoteRoutes {
         let store = NoteStore(conversation: reader.conversation, services: call.services)
         let mentions = try await mentions(in: note.text, by: reader, call.services)
         let stored = try await store.add(
-            note.kind, text: call.services.masked(note.text), mentions: mentions, clientID: note.clientId, by: reader)
+            note.kind, text: store.masked(note.text, by: reader.user.id), mentions: mentions, clientID: note.clientId,
+            by: reader)
         call.services.hub.publish(ConversationSignal.note.on(reader.conversation))
         return stored
     }

@@ -19,6 +19,20 @@ struct NoteStore {
         ).decodeReadable(Note.self, services)
     }
 
+    /// Masks the text of an author's next note.
+    func masked(_ text: String, by author: String) async throws -> String {
+        try await services.masked(
+            text,
+            following: { limit in
+                try await services.database.query(
+                    """
+                    SELECT text FROM notes WHERE conversation = \(conversation) AND author = \(author)
+                    ORDER BY id DESC LIMIT \(limit)
+                    """
+                ).map { try $0.get("text") }
+            })
+    }
+
     /// Returns the new note, or the author's earlier one with this `clientID`.
     ///
     /// The mentioned colleagues get an alert and the right to read the conversation.

@@ -70,11 +70,13 @@ package struct Attachments: Sendable {
     }
 
     /// Stores a file whose name and type the caller has checked. The caller must scan it before it is linked.
+    /// A card number in the name is masked.
     /// - Parameter lifetime: the file is deleted after this long, unless a conversation uses it.
     package func store(
         _ content: [UInt8], name: String, type: String, owner: String, lifetime: TimeInterval
     ) async throws -> StoredFile {
         let id = Signer.randomID()
+        let name = try await services.masked(name) { $0.fileName($1) }
         let now = services.now
         // The row and its clean-up come first, so that no stored content is ever unaccounted for.
         try await services.database.transaction { transaction in

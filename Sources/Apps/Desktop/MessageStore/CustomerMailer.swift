@@ -4,9 +4,12 @@ import AppCore
 package protocol CustomerMailer: SendableMetatype {
     static func canSend(from mailbox: String, _ services: Services) async throws -> Bool
     /// Returns the reason if the mail is refused for good, and throws if a later attempt may succeed.
-    /// - Parameter id: makes the Message-ID, by which mail programs recognise a repetition.
+    /// - Parameters:
+    ///   - id: makes the Message-ID, by which mail programs recognise a repetition.
+    ///   - chat: the conversation that the recipient's answer continues, through ``ChatContinuation``.
     static func send(
-        _ text: String, subject: String, to address: String, from mailbox: String, id: String, _ services: Services
+        _ text: String, subject: String, to address: String, from mailbox: String, id: String, chat: String?,
+        _ services: Services
     ) async throws -> String?
 }
 

@@ -51,13 +51,15 @@ enum CardMasking {
         return CardMask(isEnabled: choice.map { $0 == .mask } ?? services.node.map.isFoundedAtV25)
     }
 
-    /// A code can be in the message before or after its card. Only messages with one of these cause a read.
-    private static func post(_ request: APIRequest, by route: Route, _ services: APIServices) async throws -> APIAnswer
-    {
+    /// A code can be in the message before or after its card, and a number can be split over several messages. Only
+    /// messages that could be one of these cause a read.
+    private static func post(_ given: APIRequest, by route: Route, _ services: APIServices) async throws -> APIAnswer {
         let mask = mask(by: try await services.rules(), services)
+        guard mask.isEnabled else { return try await route.handler(given, services) }
+        var request = given
+        request.body = mask.fileNames(in: given.body)
         let text = request.body["text"]?.text ?? ""
-        let hasCard = mask.hasCard(text)
-        guard hasCard || mask.dependsOnEarlier(text) || !mask.findings(in: text).isEmpty,
+        guard mask.dependsOnEarlier(text) || text.unicodeScalars.contains("•") || !mask.findings(in: text).isEmpty,
             let id = ConversationName.id(request.parameter("id"))
         else { return try await route.handler(request, services) }
         let sender = try MessageBody.read(request.body, by: request.principal).sender
@@ -67,27 +69,36 @@ enum CardMasking {
             earlier = try await TranscriptReader(view, services.node).page(from: .start, in: &budget).messages
                 .filter { $0.content.sender == sender }
         }
-        let masked = mask.text(text, beside: .init(after: earlier.map(\.content.text)))
-        var request = request
+        let masked = mask.text(text, after: CardTrail(after: earlier.map(\.content.text)))
         request.body = .object(
             (request.body.members ?? []).map { $0.name == "text" ? .init("text", .text(masked)) : $0 })
         let answer = try await route.handler(request, services)
         // In a repeated request, the newest messages are not earlier ones.
         let number = UInt64(clamping: answer.json?["number"]?.integer ?? 0)
-        if hasCard, let previous = earlier.first(where: { $0.number < number }) {
-            await redactCodes(in: previous, of: id, mask, request, services)
-        }
+        await redact(secrets(in: earlier.filter { $0.number < number }, before: text, mask), of: id, request, services)
         return answer
     }
 
-    private static func redactCodes(
-        in message: PostedMessage, of id: ConversationID, _ mask: CardMask, _ request: APIRequest,
-        _ services: APIServices
+    /// Returns the parts of the earlier messages, which are newest first, that the text reveals as payment data.
+    private static func secrets(in earlier: [PostedMessage], before text: String, _ mask: CardMask) -> [Redaction.Part]
+    {
+        let pieces = CardTrail(after: earlier.map(\.content.text)).pieces(completedBy: text)
+        var spans = pieces.map { (age: $0.age, range: $0.range) }
+        let before = pieces.first.map { $0.age + 1 } ?? 0
+        if !pieces.isEmpty || mask.hasCard(text), before < earlier.count {
+            spans += mask.findings(in: earlier[before].content.text, beside: .nearby)
+                .filter { !mask.hasCard($0.replacement) }.map { (age: before, range: $0.range) }
+        }
+        return spans.map {
+            .span(earlier[$0.age].number, start: UInt32($0.range.lowerBound), length: UInt32($0.range.count))
+        }
+    }
+
+    private static func redact(
+        _ parts: [Redaction.Part], of id: ConversationID, _ request: APIRequest, _ services: APIServices
     ) async {
         let redactor = Redactor(services.system)
-        for code in mask.findings(in: message.content.text, beside: .nearby) where !mask.hasCard(code.replacement) {
-            let part = Redaction.Part.span(
-                message.number, start: UInt32(code.range.lowerBound), length: UInt32(code.range.count))
+        for part in parts {
             do {
                 try await redactor.requireNoHold(on: id)
                 try await RedactionRoutes.audit(part, of: id, request, services)
@@ -99,8 +110,8 @@ enum CardMasking {
             } catch {
                 // The card's message is posted, so its request must not fail.
                 services.logger.warning(
-                    "a security code may be unmasked; redact its message",
-                    metadata: ["conversation": "\(id.key)", "number": "\(message.number)", "error": "\(error)"])
+                    "a security code or a part of a card number may be unmasked; redact its message",
+                    metadata: ["conversation": "\(id.key)", "number": "\(part.number ?? 0)", "error": "\(error)"])
             }
         }
     }

@@ -60,7 +60,7 @@ struct CardMaskTests {
         (["••••••"], "4711", "4711"), (["a", "b", "c", "•••• 1111"], "cvv 123", "cvv 123"), ([], "123", "123"),
     ])
     func `codes are masked in the messages after a card`(earlier: [String], text: String, masked: String) {
-        #expect(mask.text(text, beside: .init(after: earlier)) == masked)
+        #expect(mask.text(text, after: CardTrail(after: earlier)) == masked)
         #expect(masked == text || mask.dependsOnEarlier(text))
     }
 

@@ -42,6 +42,8 @@ package struct IncomingMessage: Codable, Sendable {
     package var isAutomatic: Bool?
     /// Takes precedence over the account's routing if the message opens a conversation.
     package var route: RouteChoice?
+    /// The chat whose mailed replies this message answers.
+    package var answeredChat: String?
     /// Facts for the desktop and for replies, such as `url`. They are erased with the conversation.
     package var details: [String: String] = [:]
 

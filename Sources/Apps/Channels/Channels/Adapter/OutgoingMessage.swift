@@ -32,6 +32,16 @@ package struct OutgoingMessage: Sendable {
     package internal(set) var notice: NoticeContent?
 }
 
+extension OutgoingMessage {
+    /// A mail that has left, from which its content can be written again.
+    package init(copyOf posted: Message, html: String?, files: [StoredFile], id: String, in conversation: String) {
+        self.init(
+            id: id, to: "", threadKey: "", text: posted.text, time: posted.time, conversation: conversation,
+            number: posted.number, agent: posted.agent, files: files)
+        options.mail = .init(action: .reply, to: nil, cc: nil, bcc: nil, subject: nil, html: html)
+    }
+}
+
 /// One request to the provider. A part that has succeeded is not sent again.
 package struct OutgoingPart: Sendable {
     /// Gets an idempotency key, and returns the provider's id, by which receipts and replies refer to the part.
@@ -87,7 +97,8 @@ package struct ReplyOptions: APIModel {
 
     package static let rules = [
         "visibility": FieldRule(note: "By default public only if all of the conversation has been public."),
-        "inReplyTo": FieldRule(note: "The number of a customer's message; by default the newest."),
+        "inReplyTo": FieldRule(
+            note: "The number of a customer's message; by default the newest. A forward can also name a sent mail."),
         "template": FieldRule(note: "Replaces the text."),
     ]
 

@@ -26,6 +26,8 @@ struct ConversationOpener {
         request.attributes?[Conversation.threadAttribute] =
             try ThreadRecord(key: thread.key, address: thread.address, opening: opening).sealed(context)
         try await ChannelNotice.aim(&request, atNoticeIn: thread, after: previous, context.services)
+        let chat = try await AnsweredChat(message, context)
+        try await chat?.aim(&request)
         let isReturning = try await aimAtLastAgent(of: previous, in: message.route?.queue, &request)
         let flow = isReturning || !message.allowsAutomaticResponse ? nil : route.flow
         let program = try await flows.usableProgram(flow, for: context.account.division)
@@ -33,6 +35,7 @@ struct ConversationOpener {
         request.lease = program != nil ? FlowChannel.lease : waitsForOpening ? OpeningJob.lease : nil
 
         let conversation = try await create(request, forMessageAt: entry.time)
+        try await chat?.shareCustomer(with: conversation)
         if let program {
             let inputs = ["message": message.text.storable(4_000), "subject": message.subject ?? ""]
             try await flows.start(program, on: conversation, inputs: inputs, awaitsMessage: true)

@@ -1,4 +1,5 @@
 import AppCore
+import CardNumbers
 import ConsentReplies
 import Database
 import FlowRuns
@@ -43,23 +44,29 @@ struct Inbox {
 
     private func store(_ unmasked: IncomingMessage, in transaction: Transaction) async throws -> Bool {
         let received = try await unmasked.masked(services)
-        var message = received
-        message.text = received.text.storable(Self.textLimit)
+        let thread = try await ChannelThread.ensure(
+            key: received.threadKey ?? received.from, address: received.from, name: received.senderName, context,
+            in: transaction)
+        var trail = ThreadTrail.read(thread, services)
+        var message = try await received.masked(after: trail, services)
+        let isMasked = message.text != unmasked.text
+        message.text = message.text.storable(Self.textLimit)
         message.subject = received.subject?.storable(500)
         message.files = Array(received.files.prefix(Self.fileLimit))
         message.details = [:]
-        let thread = try await ChannelThread.ensure(
-            key: message.threadKey ?? message.from, address: message.from, name: message.senderName, context,
-            in: transaction)
         // A provider's time does not follow the test clock, so only the delay is taken from it.
         let sentAt = services.now + min(0, message.sentAt?.timeIntervalSinceNow ?? 0)
         let consent = try await ConsentResponder(message, sentAt: sentAt, in: thread, context, transaction)
         if consent?.meaning == .optOut { message.allowsAutomaticResponse = false }
         // A flow may have asked for the card. It gets the answer encrypted, and the cluster masks the transcript.
-        if unmasked.text != received.text, let conversation = thread.conversation,
+        if isMasked, let conversation = thread.conversation,
             try await FlowChannel.awaitsSecret(in: conversation, transaction)
         {
             message.text = unmasked.text.storable(Self.textLimit)
+            // The answer to the flow's next question is no code, unless the flow says so.
+            trail.add(CardTrail.concealedAnswer)
+        } else {
+            trail.add(unmasked.text.storable(Self.textLimit))
         }
         let details = Self.details(of: received)
         let hasContent = message.text.nonBlank != nil || !message.files.isEmpty || message.choice != nil
@@ -80,8 +87,8 @@ struct Inbox {
                 WHERE NOT \(sql: isErased) AND NOT EXISTS (SELECT FROM channel_erased
                 WHERE account = \(context.key) AND external_id = \(externalId))
                 ON CONFLICT DO NOTHING RETURNING id AS incoming, is_public)
-            UPDATE channel_threads
-                SET received_at = CASE WHEN is_public THEN received_at ELSE greatest(received_at, \(sentAt)) END
+            UPDATE channel_threads SET card_trail = \(ThreadTrail.stored(trail, at: services.now)),
+                received_at = CASE WHEN is_public THEN received_at ELSE greatest(received_at, \(sentAt)) END
             FROM added WHERE id = \(thread.id) RETURNING incoming
             """)
         guard !added.isEmpty else {
@@ -181,6 +188,12 @@ struct Inbox {
     func finish(_ entry: Entry) async throws {
         try await services.database.query(
             "UPDATE channel_incoming SET content = NULL, response = NULL WHERE id = \(entry.id)")
+    }
+
+    /// Finishes an entry that belongs to no conversation of its thread, and keeps only what recognizes a duplicate.
+    func clear(_ entry: Entry, in transaction: Transaction) async throws {
+        try await transaction.query(
+            "UPDATE channel_incoming SET content = NULL, response = NULL, details = '{}' WHERE id = \(entry.id)")
     }
 
     private static func details(of message: IncomingMessage) -> JSONValue {

@@ -21,6 +21,15 @@ extension IncomingMessage {
         message.subject = masked["subject"]
         message.senderName = masked["name"]
         for name in Self.freeDetails { message.details[name] = masked[".\(name)"] }
+        message.files = []
+        for file in files { message.files.append(try await file.masked(services)) }
+        return message
+    }
+
+    /// Returns the message without a code or the rest of a number whose card is in earlier messages.
+    func masked(after trail: CardTrail, _ services: Services) async throws -> IncomingMessage {
+        var message = self
+        message.text = try await services.masked(text) { $0.text($1, after: trail) }
         return message
     }
 
@@ -28,6 +37,19 @@ extension IncomingMessage {
     mutating func removeFile(at index: Int, note: String) {
         files.remove(at: index)
         text += text.isEmpty ? note : "\n\(note)"
+    }
+}
+
+extension IncomingFile {
+    /// The name of a stored file is masked already.
+    fileprivate func masked(_ services: Services) async throws -> IncomingFile {
+        func masked(_ name: String) async throws -> String { try await services.masked(name) { $0.fileName($1) } }
+        return switch self {
+        case .stored: self
+        case .url(let url, let name, let type): .url(url, name: try await masked(name), contentType: type)
+        case .remote(let id, let name, let type):
+            .remote(reference: id, name: try await masked(name), contentType: type)
+        }
     }
 }
 
@@ -53,14 +75,5 @@ extension Inbox {
         guard !refused.isEmpty else { return entry }
         try await services.database.transaction { try await Attachments(services).deleteUnused(ids: refused, in: $0) }
         return entry
-    }
-}
-
-extension ChannelContext {
-    /// Returns what the customer's last messages in a thread say about a card.
-    package func cardNeighbour(inThread key: String) async throws -> CardMask.Neighbour {
-        guard let id = try await conversation(ofThread: key) else { return .nothing }
-        let messages = try await cluster.ifPresent { try await $0.messages(in: id, limit: 12) } ?? []
-        return CardMask.Neighbour(after: messages.reversed().filter { $0.from == "customer" }.map(\.text))
     }
 }

@@ -94,6 +94,7 @@ struct ReceiveJob: ChannelJob {
         let placeholder = message.choice == nil ? "" : "[Button]"
         let text = button?.label ?? (message.text.nonBlank == nil ? placeholder : message.text)
         let posts = Self.posts(for: message, text: text)
+        if current == nil, try await AnsweredChat(message, context)?.take(entry, as: posts) == true { return nil }
         let lost = LostMessages(context: context)
         let secrets = try await LostSecrets(services)
         var opening = received

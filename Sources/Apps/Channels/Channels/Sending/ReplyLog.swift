@@ -85,7 +85,7 @@ struct ReplyLog {
 
     /// It is the same before and after the cluster has masked the text.
     private static func fingerprint(_ text: String, _ attachments: [Attachment]) -> String {
-        plainFingerprint(CardMask().text(text, beside: .card), attachments)
+        plainFingerprint(CardMask.wording(of: text), attachments)
     }
 
     /// The form that release 5f47f1c stored.

@@ -1,4 +1,5 @@
 import AppCore
+import CardNumbers
 import Desktop
 import Foundation
 import JSONDocuments
@@ -93,6 +94,14 @@ struct ReplyRoutes: Sendable {
         var text = try await self.text(of: reply, context)
         var options = try await reply.options.masked(call.services)
         try await context.account.prepare(&text, &options, context)
+        if let html = options.mail?.html {
+            // The cluster masks only the text.
+            let trail = try await CardTrail(before: text) { limit in
+                try await context.cluster.messages(in: reader.conversation, limit: limit * 3).reversed()
+                    .filter { $0.agent == reader.user.id }.map(\.text)
+            }
+            options.mail?.html = try await call.services.masked(html) { $0.knowing(text, after: trail).html($1) }
+        }
         var message = OutgoingMessage(
             id: UUID().uuidString, to: thread.address, threadKey: thread.key, text: text, time: call.services.now,
             agent: reader.user.id, options: options)

@@ -91,7 +91,8 @@ struct SendGate {
             ORDER BY conversation = \(conversation.id) DESC, id DESC LIMIT 1
             """
         ).first
-        guard row != nil || (chosen == nil && !isPublic) else {
+        // The mailbox checks the number of a sent mail that is forwarded.
+        guard row != nil || (chosen == nil && !isPublic) || message.options.mail?.action == .forward else {
             throw ChannelFailure.rejected("There is no such \(isPublic ? "public post" : "message") to reply to.")
         }
         return try row?.decode(ReceivedMessage.self)

@@ -7,16 +7,32 @@ import NIOPosix
 
 /// Removes from a mail what must not be stored. The original is rebuilt only if there is something to remove.
 extension ArrivedMail {
-    /// Returns the bytes to spool. Only a mail that seems to have a card number is parsed before its commit.
-    static func masked(_ bytes: [UInt8], _ services: Services) async throws -> [UInt8] {
+    /// Returns the bytes to spool. Only a mail that seems to have a card's number or code is parsed before its commit.
+    /// - Parameter mailbox: the id of the mailbox whose threads the mail may continue.
+    static func masked(_ bytes: [UInt8], for mailbox: String, _ services: Services) async throws -> [UInt8] {
         guard try await NIOThreadPool.singleton.runIfActive({ RebuiltMail.mayHaveCard(bytes) }) else { return bytes }
-        return try await ArrivedMail(bytes, now: services.now).masked(services).original
+        let mail = try await ArrivedMail(bytes, now: services.now)
+        let trail = try await mail.cardTrail {
+            try await ConfigurationStore<Mailbox>(services).document(mailbox).map {
+                ChannelContext($0, id: mailbox, services)
+            }
+        }
+        return try await mail.masked(services, after: trail).original
     }
 
-    func masked(_ services: Services, beside neighbour: CardMask.Neighbour = .nothing) async throws -> ArrivedMail {
+    /// Returns the trail of the mail's thread. It reads nothing unless earlier mails could change the masking.
+    func cardTrail(in mailbox: () async throws -> ChannelContext?) async throws -> CardTrail {
+        guard !parsed.references.isEmpty, CardMask().dependsOnEarlier(parsed.newText),
+            let context = try await mailbox(),
+            let thread = try await context.threadKey(referredToBy: parsed.references.reversed())
+        else { return CardTrail() }
+        return try await context.cardTrail(ofThread: thread)
+    }
+
+    func masked(_ services: Services, after trail: CardTrail = CardTrail()) async throws -> ArrivedMail {
         let masked: [UInt8]? = try await NIOThreadPool.singleton.runIfActive {
             var rebuilt = RebuiltMail(original, parsed)
-            rebuilt.mask(with: CardMask(), beside: neighbour)
+            rebuilt.mask(with: CardMask(), after: trail)
             return rebuilt.isChanged ? rebuilt.bytes : nil
         }
         guard let masked, try await services.cardMask().isEnabled else { return self }

@@ -1,5 +1,4 @@
 import AppCore
-import CardNumbers
 import Channels
 import Database
 import MailFormat
@@ -34,13 +33,9 @@ struct MailIntake: Sendable {
         let context = ChannelContext(mailbox, id: id, services)
         guard try await !context.hasReceived(arrived.key) else { return }
         let thread = try await context.threadKey(referredToBy: arrived.parsed.references.reversed())
-        var neighbour = CardMask.Neighbour.nothing
-        if let thread, CardMask().dependsOnEarlier(arrived.parsed.newText) {
-            // If the cluster cannot say, the mail must still be accepted.
-            neighbour = (try? await context.cardNeighbour(inThread: thread)) ?? .nearby
-        }
-        let mail = try await arrived.masked(services, beside: neighbour).scanned(services)
+        let mail = try await arrived.masked(services, after: arrived.cardTrail { context }).scanned(services)
         var message = mail.message(to: mailbox)
+        message.answeredChat = try ChatMailID.chat(among: mail.parsed.references, from: message.from, services)
         message.isScanned = VirusScanner(services) != nil
         message.threadKey = thread ?? mail.key
         // An automatic response goes to the thread's customer, and can repeat the subject and text of this mail.

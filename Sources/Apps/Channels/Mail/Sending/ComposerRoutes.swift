@@ -31,7 +31,8 @@ struct ComposerRoutes: Sendable {
         let path = "/conversations/{id}/mail-draft"
         let access = Access.conversation(.useDesktop)
         let target = Schema.Field.optional(
-            "inReplyTo", .integer(1...1_000_000_000), "By default the customer's newest mail.")
+            "inReplyTo", .integer(1...1_000_000_000),
+            "By default the customer's newest mail. A sent one can only be forwarded.")
         return [
             Route(
                 .get, "/conversations/{id}/mail-defaults", "Read the default recipients, subject and signature",
@@ -54,16 +55,22 @@ struct ComposerRoutes: Sendable {
         let target = try await conversation.received(in: services.database).last {
             chosen == nil ? $0.isFrom(conversation.thread.address) : $0.number == chosen
         }
-        guard target != nil || chosen == nil else { throw Problem.notFound("received mail with this number") }
         var headings: [MailHeading] = []
-        for action in MailHeading.Action.allCases where target != nil || action == .reply {
+        if target == nil, let chosen {
+            guard let sent = try await OutgoingMail.read(chosen, in: conversation.id, services.database) else {
+                throw Problem.notFound("mail with this number")
+            }
+            headings.append(MailHeading(forwarding: sent))
+        }
+        for action in MailHeading.Action.allCases where target != nil || (chosen == nil && action == .reply) {
             headings.append(
                 try await MailSender(mailbox, context).defaults(
                     of: action, answering: target, customer: conversation.thread.address, in: conversation.id))
         }
         let signature = try await MailSignature.filled(for: user.id, named: user.name, mailbox, services)
         return MailDefaults(
-            inReplyTo: target?.number, headings: headings, signature: signature?.text, signatureHtml: signature?.html)
+            inReplyTo: target?.number ?? chosen, headings: headings, signature: signature?.text,
+            signatureHtml: signature?.html)
     }
 
     @Sendable private func complete(

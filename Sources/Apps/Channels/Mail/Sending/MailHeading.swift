@@ -34,6 +34,12 @@ struct MailHeading: APIModel {
         if action == .replyAll { cc = others(details?["to"]) + others(details?["cc"]) }
     }
 
+    /// The defaults for forwarding a sent mail.
+    init(forwarding sent: OutgoingMail) {
+        action = .forward
+        subject = Self.prefixed(sent.heading.subject, for: .forward)
+    }
+
     /// Replaces the defaults with an agent's entries, and checks the result.
     mutating func apply(_ options: ReplyOptions.MailOptions?, isOwn: (String) -> Bool) throws {
         var seen: Set<String> = []

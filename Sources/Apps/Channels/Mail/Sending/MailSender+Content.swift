@@ -1,5 +1,6 @@
 import AppCore
 import Channels
+import Foundation
 import HTMLText
 import MailFormat
 import MessageStore
@@ -19,9 +20,10 @@ extension MailSender {
     }
 
     func compose(
-        _ message: OutgoingMessage, _ mail: OutgoingMail, answering target: ReceivedMessage?, in conversation: String
+        _ message: OutgoingMessage, _ mail: OutgoingMail, answering target: ReceivedMessage?, in conversation: String,
+        at time: Date? = nil
     ) async throws -> ComposedMail {
-        var composed = envelope(mail.messageId)
+        var composed = envelope(mail.messageId, at: time)
         composed.to = mail.heading.to
         composed.cc = mail.heading.cc
         composed.subject = mail.heading.subject

@@ -86,7 +86,8 @@ struct MailSender: Sendable {
         of message: OutgoingMessage, answering target: ReceivedMessage?, in conversation: String
     ) async throws -> MailHeading {
         let action = message.options.mail?.action ?? .reply
-        guard action != .forward || target?.details["original"] != nil else {
+        let forwarded = try await forwardedSentMail(of: message, answering: target, in: conversation)
+        guard action != .forward || target?.details["original"] != nil || forwarded != nil else {
             throw ChannelFailure.rejected("There is no mail to forward.")
         }
         guard message.files.map(\.size).reduce(0, +) <= Self.attachmentLimit else {
@@ -95,6 +96,7 @@ struct MailSender: Sendable {
         }
         var heading = try await defaults(
             of: action, answering: target, customer: message.to, in: conversation)
+        if let sent = forwarded?.sent.first { heading = MailHeading(forwarding: sent.mail) }
         // Otherwise a sender could aim automatic mail at any number of strangers through Reply-To (RFC
         // 3834, section 4).
         if message.agent == nil {
@@ -102,6 +104,16 @@ struct MailSender: Sendable {
         }
         try heading.apply(message.options.mail, isOwn: isOwn)
         return heading
+    }
+
+    /// Returns nil unless the message forwards a sent mail.
+    private func forwardedSentMail(
+        of message: OutgoingMessage, answering target: ReceivedMessage?, in conversation: String
+    ) async throws -> ForwardedMail? {
+        guard message.options.mail?.action == .forward, target == nil, let number = message.options.inReplyTo else {
+            return nil
+        }
+        return try await forwarded(sent: number, in: conversation)
     }
 
     private func requireConsent(of heading: MailHeading) async throws {
@@ -117,7 +129,8 @@ struct MailSender: Sendable {
         var mail = OutgoingMail(
             number: number, messageId: message.id + sender.drop { $0 != "@" },
             heading: try await heading(of: message, answering: target, in: conversation),
-            inReplyTo: target.flatMap { $0.conversation == conversation ? $0.number : nil })
+            inReplyTo: target.flatMap { $0.conversation == conversation ? $0.number : nil } ?? message.options.inReplyTo
+        )
         let reviews = ReviewQueue(services: services)
         var request: ReviewQueue.Request?
         var signature: MailSignature?
@@ -153,22 +166,19 @@ struct MailSender: Sendable {
         // The composer does not show the quote, so a third party's text must not reach anyone new through it.
         let isQuotable = target.map { $0.isFrom(message.to) || $0.involves(mail.heading.recipients) } ?? false
         // Automatic mail never quotes: with a forged sender, it would pass spam on.
-        let needsOriginal = isForward || (mailbox.sending.quoteHistory && message.agent != nil && isQuotable)
-        var original: StoredFile?
-        if needsOriginal, let received = target, let id = received.details["original"] {
-            original = try await Attachments(services).files([id], in: received.conversation).first
-        }
-        guard original != nil || !isForward else {
-            throw ChannelFailure.rejected("The mail to forward no longer exists.")
-        }
-        let size = message.files.map(\.size).reduce(original?.size ?? 0, +)
+        let quotes = !isForward && mailbox.sending.quoteHistory && message.agent != nil && isQuotable
+        let quoted = quotes ? try await original(of: target) : nil
+        var forwarded = try await forwardedSentMail(of: message, answering: target, in: conversation)
+        if isForward, forwarded == nil { forwarded = try await self.forwarded(received: target) }
+        let size = message.files.map(\.size).reduce(forwarded?.size ?? quoted?.size ?? 0, +)
         guard let reservation = try? Self.transfers.reserve(size, for: context.key) else {
             throw ChannelFailure.deferred("Too many large mails are being sent.")
         }
         defer { withExtendedLifetime(reservation) {} }
 
         var composed = try await compose(message, mail, answering: target, in: conversation)
-        if let original { composed = try await adding(original, to: composed, isForward: isForward) }
+        if let quoted { composed = try await adding(quoted, to: composed, isForward: false) }
+        if let forwarded { composed = try await adding(forwarded, to: composed) }
         try await MailConnection.using(.smtp, of: mailbox, context) { [composed] in
             try await Submission($0, from: sender).send(composed.encoded, to: mail.heading.recipients)
         }
@@ -177,10 +187,10 @@ struct MailSender: Sendable {
         return mail.messageId
     }
 
-    func envelope(_ messageId: String) -> ComposedMail {
+    func envelope(_ messageId: String, at time: Date? = nil) -> ComposedMail {
         let name = mailbox.sending.fromName ?? mailbox.name
         var composed = ComposedMail(
-            messageId: messageId, from: MailParty(name: name, address: sender), date: services.now)
+            messageId: messageId, from: MailParty(name: name, address: sender), date: time ?? services.now)
         if sender != HeaderText.address(mailbox.address) {
             composed.replyTo = MailParty(name: name, address: mailbox.address)
         }

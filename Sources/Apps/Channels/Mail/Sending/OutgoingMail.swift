@@ -23,6 +23,12 @@ struct OutgoingMail: APIModel {
         try await database.query("SELECT mail FROM mail_outgoing WHERE id = \(id)").first?.json("mail")
     }
 
+    static func read(_ number: Int, in conversation: String, _ database: Database) async throws -> OutgoingMail? {
+        try await database.query(
+            "SELECT mail FROM mail_outgoing WHERE conversation = \(conversation) AND number = \(number)"
+        ).first?.json("mail")
+    }
+
     /// Returns the signature as HTML. It is stored apart from the other facts, because it can hold a logo.
     static func signatureHTML(of number: Int, in conversation: String, _ database: Database) async throws -> String? {
         try await database.query(

@@ -9,6 +9,8 @@ package struct RebuiltMail {
     /// Attached mails that are nested more deeply are left out if they must be masked.
     private static let depthLimit = 5
     private static let textFileLimit = 4 << 20
+    /// The most lines with a file name that ``mayHaveCard(_:)`` reads.
+    private static let nameLimit = 200
 
     private let original: [UInt8]
     private let parsed: ParsedMail
@@ -17,6 +19,8 @@ package struct RebuiltMail {
     private var html: String?
     /// The contents that replace those of attachments, by position. Nil removes the attachment.
     private var replacements: [Int: [UInt8]?] = [:]
+    /// The attachments' names.
+    private var names: [String]
 
     package init(_ original: [UInt8], _ parsed: ParsedMail) {
         self.original = original
@@ -24,21 +28,27 @@ package struct RebuiltMail {
         subject = parsed.subject
         text = parsed.text
         html = parsed.html
+        names = parsed.attachments.map(\.name)
     }
 
     package var isChanged: Bool {
         !replacements.isEmpty || subject != parsed.subject || text != parsed.text || html != parsed.html
+            || names != parsed.attachments.map(\.name)
     }
 
     package mutating func removeAttachment(at index: Int) { replacements[index] = .some(nil) }
 
-    /// Masks the subject, both bodies, attached mails, and attached files of plain text or HTML.
-    package mutating func mask(with mask: CardMask, beside neighbour: CardMask.Neighbour = .nothing, depth: Int = 0) {
+    /// Masks the subject, both bodies, the names of files, attached mails, and attached files of plain text or HTML.
+    /// - Parameter trail: of the earlier mails of the thread.
+    package mutating func mask(with mask: CardMask, after trail: CardTrail = CardTrail(), depth: Int = 0) {
         let hasCard = mask.hasCard(subject) || mask.hasCard(text)
-        let nearby = max(neighbour, hasCard ? .nearby : .nothing)
-        subject = mask.text(subject, beside: min(nearby, .nearby))
-        text = mask.text(text, beside: nearby)
-        html = html.map { mask.html($0, beside: nearby) }
+        let nearby: CardMask.Neighbour = hasCard || trail.neighbour > .nothing ? .nearby : .nothing
+        // The quoted history hides that the new text is only a code, or the rest of a number.
+        let bodyMask = mask.knowing(parsed.newText, after: trail)
+        subject = mask.text(subject, beside: nearby)
+        text = bodyMask.text(text, beside: nearby)
+        html = html.map { bodyMask.html($0, beside: nearby) }
+        names = names.map(mask.fileName)
         for (index, part) in parsed.attachments.enumerated() {
             if part.contentType == "message/rfc822" {
                 guard depth < Self.depthLimit else {
@@ -62,7 +72,7 @@ package struct RebuiltMail {
         var files: [(isInline: Bool, bytes: [UInt8])] = []
         for (index, part) in parsed.attachments.enumerated() {
             guard let content = replacements[index] ?? part.content() else { continue }
-            files.append((part.isInline, Self.file(part, content)))
+            files.append((part.isInline, Self.file(part, named: names[index], content)))
         }
         if let html {
             let page = Self.leaf("text/html; charset=utf-8", Array(html.utf8))
@@ -74,7 +84,8 @@ package struct RebuiltMail {
         return header + multipart(isReport ? "report; report-type=delivery-status" : "mixed", parts)
     }
 
-    /// Whether a mail may have a card number. It decodes roughly and uses no parser, so that no mail can crash it.
+    /// Whether a mail may have a card number, or answers another with what may be a code or the rest of a number.
+    /// It decodes roughly and uses no parser, so that no mail can crash it.
     package static func mayHaveCard(_ bytes: [UInt8]) -> Bool {
         var pieces = [MailAttachment.decode([bytes[...]], GMIME_CONTENT_ENCODING_QUOTEDPRINTABLE)]
         // Runs of lines without spaces, and the contents of encoded words.
@@ -82,16 +93,42 @@ package struct RebuiltMail {
         for block in lines.split(whereSeparator: { $0.count < 4 || $0.contains(32) || $0.contains(45) }) {
             pieces.append(MailAttachment.decode([Array(block.joined())[...]], GMIME_CONTENT_ENCODING_BASE64))
         }
+        var words: [[UInt8]] = []
         for line in lines where line.firstRange(of: "=?".utf8) != nil {
-            for word in line.split(separator: 63) {
-                pieces.append(MailAttachment.decode([word], GMIME_CONTENT_ENCODING_BASE64))
+            words += line.split(separator: 63).map { MailAttachment.decode([$0], GMIME_CONTENT_ENCODING_BASE64) }
+        }
+        let mask = CardMask()
+        let isReply = lines.prefix { $0.count > 1 }.contains { line in
+            let start = String(decoding: line.prefix(12), as: UTF8.self).lowercased()
+            return start.hasPrefix("in-reply-to:") || start.hasPrefix("references:")
+        }
+        let texts = (pieces + words).filter { !$0.prefix(1_000).contains(0) }.map {
+            String(decoding: $0, as: UTF8.self)
+        }
+        let names = texts.suffix(words.count) + roughFileNames(in: lines)
+        return names.contains { mask.fileName($0) != $0 }
+            || texts.contains { text in
+                mask.html(text) != text
+                    || isReply
+                        && text.split { $0.isNewline || $0 == ">" || $0 == "<" }.contains {
+                            mask.dependsOnEarlier(String($0))
+                        }
             }
+    }
+
+    /// Returns the values of the `name` and `filename` parameters, with the continuations of RFC 2231 joined.
+    private static func roughFileNames(in lines: [ArraySlice<UInt8>]) -> [String] {
+        let fields = lines.filter { line in
+            ["name=", "name*", "NAME=", "NAME*"].contains { line.firstRange(of: $0.utf8) != nil }
         }
-        return pieces.contains { piece in
-            guard !piece.prefix(1_000).contains(0) else { return false }
-            let text = String(decoding: piece, as: UTF8.self)
-            return CardMask().html(text) != text
+        let mail = String(decoding: fields.prefix(nameLimit).flatMap { $0.prefix(1_000) + [10] }, as: UTF8.self)
+        var names: [String] = []
+        for match in mail.matches(of: /(?i)name(\*\d{1,3})?\*?=\s?"?([^";\r\n]{1,1000})/) {
+            let value = String(match.2).removingPercentEncoding ?? String(match.2)
+            let start = match.1 != nil && match.1 != "*0" ? names.popLast() : nil
+            names.append((start ?? "") + value)
         }
+        return names
     }
 
     private var header: [UInt8] {
@@ -124,9 +161,9 @@ package struct RebuiltMail {
         return bytes + "--\(boundary)--\r\n".utf8
     }
 
-    private static func file(_ part: MailAttachment, _ content: [UInt8]) -> [UInt8] {
+    private static func file(_ part: MailAttachment, named name: String, _ content: [UInt8]) -> [UInt8] {
         let safe = CharacterSet(charactersIn: "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_")
-        let name = String(part.name.suffix(200)).addingPercentEncoding(withAllowedCharacters: safe) ?? "file"
+        let name = String(name.suffix(200)).addingPercentEncoding(withAllowedCharacters: safe) ?? "file"
         var fields = "Content-Disposition: \(part.isInline ? "inline" : "attachment"); filename*=utf-8''\(name)\r\n"
         if let id = part.contentId { fields += "Content-ID: <\(id.singleLine)>\r\n" }
         // RFC 2046 allows no encoding for an attached message.

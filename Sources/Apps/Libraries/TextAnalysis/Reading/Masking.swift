@@ -2,7 +2,7 @@ import CardNumbers
 
 /// Hides payment card numbers with their security codes, US social security numbers, IBANs and codes of given formats.
 package enum Masking {
-    package static let placeholder = "••••••"
+    package static let placeholder = CardTrail.concealedAnswer
 
     /// - Parameter earlier: the same writer's previous messages, newest first. A code can follow a card in those.
     package static func masked(_ text: String, formats: [String] = [], after earlier: [String] = []) -> String {
@@ -11,7 +11,7 @@ package enum Masking {
         let groups = digitGroups(in: characters)
         let ranges =
             ofFormats + socialSecurityNumbers(groups, characters) + lastFours(groups, characters)
-            + paymentDetails(in: text, beside: .init(after: earlier))
+            + paymentDetails(in: text, after: CardTrail(after: earlier))
         return ranges.isEmpty ? text : hiding(ranges, in: characters)
     }
 
@@ -20,7 +20,7 @@ package enum Masking {
         var earlier: [String: [String]] = [:]
         return dialogue.map { writer, text in
             let before = earlier[writer] ?? []
-            earlier[writer] = Array(([text] + before).prefix(CardMask.Neighbour.messageLimit))
+            earlier[writer] = Array(([text] + before).prefix(CardTrail.messageLimit))
             return masked(text, after: before)
         }
     }
@@ -83,9 +83,9 @@ package enum Masking {
     }
 
     /// Returns the ranges of characters that cover the cards, their codes and the IBANs.
-    private static func paymentDetails(in text: String, beside neighbour: CardMask.Neighbour) -> [Range<Int>] {
+    private static func paymentDetails(in text: String, after trail: CardTrail) -> [Range<Int>] {
         let ranges =
-            CardMask().findings(in: text, beside: neighbour).map(\.range)
+            CardMask().findings(in: text, after: trail).map(\.range)
             + BankAccounts.ranges(in: Array(text.unicodeScalars))
         guard !ranges.isEmpty else { return [] }
         let characterAt: [Int] = text.enumerated().flatMap { repeatElement($0, count: $1.unicodeScalars.count) }

@@ -43,7 +43,7 @@ struct UnreadRepliesJob: Sendable {
         }
         let refusal: String?
         do {
-            refusal = try await mail.send(unread, id: "\(id)-\(last.number)", to: address, session, deployment)
+            refusal = try await mail.send(unread, of: id, to: address, session, deployment)
         } catch  where job.attempt >= Self.attempts {
             refusal = "The mail server did not accept it."
         }

@@ -82,7 +82,8 @@ struct VisitorMail: Sendable {
 
                 """
             _ = try await send(
-                text, subject: "Get the replies to your chat", to: request.address, id: request.id, deployment)
+                text, subject: "Get the replies to your chat", to: request.address, id: request.id, chat: nil,
+                deployment)
             return .done
         }
     }
@@ -109,22 +110,25 @@ struct VisitorMail: Sendable {
 
     /// Returns the reason if the mail is refused for good.
     func send(
-        _ unread: UnreadReplies, id: String, to address: String, _ session: VisitorSession, _ deployment: WebDeployment
+        _ unread: UnreadReplies, of chat: String, to address: String, _ session: VisitorSession,
+        _ deployment: WebDeployment
     ) async throws -> String? {
         let text = unread.text(
             link: try continuation(of: session, deployment),
             stopLink: try url(of: Link(session: session.id, confirmation: nil)))
         let subject = "\(unread.replies.last?.sender ?? deployment.title) replied to your chat"
-        return try await send(text, subject: subject, to: address, id: id, deployment)
+        let id = "\(chat)-\(unread.replies.last?.number ?? 0)"
+        return try await send(text, subject: subject, to: address, id: id, chat: chat, deployment)
     }
 
     private func send(
-        _ text: String, subject: String, to address: String, id: String, _ deployment: WebDeployment
+        _ text: String, subject: String, to address: String, id: String, chat: String?, _ deployment: WebDeployment
     ) async throws -> String? {
         guard let mailer = services.customerMailer, let mailbox = deployment.mailbox else {
             return "The deployment has no mailbox."
         }
-        return try await mailer.send(text, subject: subject, to: address, from: mailbox, id: "chat-\(id)", services)
+        return try await mailer.send(
+            text, subject: subject, to: address, from: mailbox, id: "chat-\(id)", chat: chat, services)
     }
 
     /// Returns the page on which the chat began. For a guest it carries a token; a signed-in customer signs in again.

@@ -18,7 +18,7 @@ enum DevelopmentFileRoutes {
             let reservation = try transfers.reserve(sizeLimit, for: user.id)
             defer { withExtendedLifetime(reservation) {} }
             let services = call.services
-            let name = FileType.safeName(call.query["name"] ?? "")
+            let name = try await services.masked(FileType.safeName(call.query["name"] ?? "")) { $0.fileName($1) }
             let content = try await call.bytes(limit: sizeLimit)
             let file = DevelopmentFile(
                 id: Signer.randomID(), name: name,

@@ -48,11 +48,11 @@ actor MailSpool {
         do {
             let isLarge = envelope.content.count > Self.sizeLimit
             let large = isLarge ? try await ArrivedMail(envelope.content, now: intake.services.now) : nil
-            let small = isLarge ? [] : try await ArrivedMail.masked(envelope.content, intake.services)
             for id in Set(envelope.mailboxes) {
                 if let large {
                     try await store(large, for: id)
                 } else {
+                    let small = try await ArrivedMail.masked(envelope.content, for: id, intake.services)
                     let content = Data(small).base64EncodedString()
                     try await add(content, for: id, lane: SpoolJob.lane(of: envelope.sender))
                 }

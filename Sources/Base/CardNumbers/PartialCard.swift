@@ -1,0 +1,56 @@
+/// The start of a card number that may continue in another message, reduced to what the check of the whole needs.
+struct PartialCard: Sendable, Equatable, Codable {
+    private let issuer: CardIssuer
+    private(set) var length = 0
+    /// The Luhn sums modulo 10, for a whole number of even and of odd length.
+    private var sums = [0, 0]
+    /// The numbers of digits after which a separator, or the end of a message, has come.
+    private var separators: [Int] = []
+    private var messageEnds: [Int] = []
+    /// Whether a word beside a piece is about payment.
+    private var isNamed = false
+    /// Oldest first, and never empty.
+    var pieces: [CardTrail.Piece] = []
+
+    /// Returns nil unless the groups start like a card.
+    init?(_ window: ClosedRange<Int>, in text: ScannedText) {
+        let digits = text.digits(of: window)
+        guard (4..<CardIssuer.lengths.upperBound).contains(digits.count),
+            let issuer = CardIssuer(firstFour: digits.prefix(4).reduce(0) { $0 * 10 + Int($1) })
+        else { return nil }
+        self.issuer = issuer
+        append(window, in: text)
+    }
+
+    /// Returns nil if it becomes too long for a card.
+    func continued(by window: ClosedRange<Int>, in text: ScannedText) -> PartialCard? {
+        guard length + text.length(of: window) <= CardIssuer.lengths.upperBound else { return nil }
+        var number = self
+        number.messageEnds.append(length)
+        number.append(window, in: text)
+        return number
+    }
+
+    /// One in ten pairs of unrelated numbers has a check digit, so the layout or a word must also suggest a card.
+    var isComplete: Bool {
+        guard issuer.issues(length: length), sums[length % 2] == 0 else { return false }
+        func areAsPrinted(_ breaks: [Int]) -> Bool {
+            breaks.allSatisfy { $0 % 4 == 0 } || ((14...15).contains(length) && Set(breaks).isSubset(of: [4, 10]))
+        }
+        return isNamed || areAsPrinted(separators + messageEnds) || (separators.count > 1 && areAsPrinted(separators))
+    }
+
+    private mutating func append(_ window: ClosedRange<Int>, in text: ScannedText) {
+        for index in window {
+            if index > window.lowerBound { separators.append(length) }
+            for digit in text.digits(of: text.groups[index]) {
+                for parity in sums.indices {
+                    sums[parity] = (sums[parity] + CardIssuer.luhnTerm(digit, isDoubled: length % 2 == parity)) % 10
+                }
+                length += 1
+            }
+        }
+        isNamed = isNamed || text.mentionsPayment(near: text.range(of: window))
+        pieces.append(CardTrail.Piece(range: text.range(of: window)))
+    }
+}
