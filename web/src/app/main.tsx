@@ -1,6 +1,7 @@
 // The design system comes first, so that the features' styles follow its styles in the bundle.
 import "../shared/ui";
 import { createRoot } from "react-dom/client";
+import { MentionsButton } from "../features/core/alerts";
 import { EmbeddedApp, prepareEmbedding, signInPages } from "../features/desktop/desktop/embed";
 import { activityArea } from "../features/workforce/activity";
 import { logUncaughtErrors } from "../shared/api";
@@ -20,5 +21,9 @@ if (!embedded) prepareInstallation();
 const root = document.getElementById("root");
 if (root)
   createRoot(root).render(
-    embedded ? <EmbeddedApp id={embedded} activity={activityArea} /> : <App areas={areas} barePages={signInPages} />,
+    embedded ? (
+      <EmbeddedApp id={embedded} activity={activityArea} mentions={<MentionsButton />} />
+    ) : (
+      <App areas={areas} barePages={signInPages} />
+    ),
   );

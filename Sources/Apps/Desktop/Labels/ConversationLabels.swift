@@ -83,12 +83,14 @@ package struct ConversationLabels: Sendable {
 
     func isUsed(_ label: String, in transaction: Transaction) async throws -> Bool {
         try await transaction.lock(Self.definitionLock)
-        return try await !transaction.query("SELECT FROM conversation_labels WHERE label = \(label) LIMIT 1").isEmpty
+        let rows = try await transaction.query("SELECT FROM conversation_labels WHERE label = \(label) LIMIT 1")
+        return rows.isEmpty ? try await LabelReports.retained.contains(label, in: transaction) : true
     }
 
     func removeEverywhere(_ label: String, in transaction: Transaction) async throws {
         try await transaction.lock(Self.definitionLock)
         try await transaction.query("DELETE FROM conversation_labels WHERE label = \(label)")
+        try await LabelReports.retained.remove(label, in: transaction)
     }
 
     private func labels(of conversation: String, in database: some SQLExecutor) async throws -> [ConversationLabel] {

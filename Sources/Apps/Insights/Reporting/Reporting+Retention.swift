@@ -22,6 +22,7 @@ extension Reporting {
             }.after(lockFacts)
         )
         .expiring(ExpiryRule("report_statuses", heldBy: []) { "began < \($0) AND ended < \($0)" }.after(lockFacts))
+        .expiring(RetainedValues.expiry)
         .expiring(oldBacklog.after(lockFacts)),
         FactSource.standard.flatMap(\.rollUps).reduce(
             DataKind(

@@ -29,6 +29,7 @@ struct ChatAccess: Sendable {
 
     let visitors: Visitors
     let standby: StandbyCopy<WebDeployment>
+    let takeovers: Takeovers
     private let services: Services
     private let deployments: ConfigurationStore<WebDeployment>
     private let cluster: TandemClient
@@ -39,6 +40,7 @@ struct ChatAccess: Sendable {
         self.deployments = deployments
         visitors = Visitors(services)
         standby = deployments.standbyCopy()
+        takeovers = Takeovers(services)
         cluster = services.cluster.client(forChannel: WebChat.channel)
     }
 
@@ -81,6 +83,7 @@ struct ChatAccess: Sendable {
     }
 
     private func loadFromCluster(_ token: VisitorToken, _ call: Call) async throws -> ChatVisitor {
+        try takeovers.admit(token)
         var ids = token.conversations ?? []
         var known: [Conversation] = []
         for id in ids {

@@ -15,6 +15,7 @@ struct SignedSessions: Sendable {
             let conversation = try await openConversation(of: session), try await openConversation(of: own) == nil
         {
             try await sessions.assign(session, to: identity)
+            sessions.services.hub.publish(Takeovers.signal(of: guest))
             // The guest's open sockets must check their access again.
             sessions.services.hub.publish(VisitorSession.change(guest))
             guard let taken = try await sessions.find(guest), taken.subject == identity.subject else { return own }

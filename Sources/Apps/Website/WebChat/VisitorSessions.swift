@@ -108,7 +108,8 @@ struct VisitorSessions: Sendable {
         try await services.database.query(
             """
             UPDATE web_sessions SET subject = \(identity.subject), external_id = \(identity.externalID),
-                visitor = \(details), confirmed_email = NULL, signed_at = coalesce(signed_at, \(services.now))
+                visitor = \(details), confirmed_email = NULL, signed_at = coalesce(signed_at, \(services.now)),
+                taken_at = CASE WHEN subject IS NULL THEN \(services.now) ELSE taken_at END
             WHERE id = \(session.id) AND (subject IS NULL OR subject = \(identity.subject))
             """)
     }

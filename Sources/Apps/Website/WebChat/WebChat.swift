@@ -66,6 +66,7 @@ package enum WebChat: ServiceLineSource, TimelineSource {
         WHERE subject IS NOT NULL
         """,
         "ALTER TABLE web_ratings ADD COLUMN is_continued boolean",
+        Takeovers.column, Takeovers.index,
     ]
 
     /// The channel's name at the cluster. Conversation and thread ids derive from it, so it never changes.
@@ -110,7 +111,7 @@ package enum WebChat: ServiceLineSource, TimelineSource {
         registry.jobs += timeouts.kinds + [sessions.expiryJob, unread.kind, mail.confirmationJob]
         registry.feedConsumers.append(WebChatConsumer(services: services))
         RatingReports.register()
-        registry.backgroundTasks += [access.standby.run, direct.messages.rebuildRows]
+        registry.backgroundTasks += [access.standby.run, access.takeovers.copy.run, direct.messages.rebuildRows]
         registry.essentialTasks.append(presence.run)
     }
 }

@@ -28,6 +28,7 @@ const firstDelayMs = 250;
 const maxDelayMs = 5000;
 const typingIntervalMs = 2000;
 const maxWatched = 100;
+const maxFollowed = 10;
 const sessionEndedCode = 4401;
 
 /** The tab's WebSocket. The shell starts and stops it; it reconnects by itself. */
@@ -44,6 +45,7 @@ class EventStream {
   /** The present socket's server reports an outage before `ready`. */
   private hasOutage = false;
   private watched: string[] = [];
+  private readonly followers = new Set<{ conversation: string }>();
   private lastTypingAt = 0;
 
   constructor() {
@@ -89,6 +91,20 @@ class EventStream {
     this.send({ type: "watch", conversations: this.watched });
   }
 
+  /**
+   * Requests `changed` frames for a conversation that the user only reads, until the returned function is called.
+   * The first one arrives at once, and another after each reconnection.
+   */
+  follow(conversation: string): () => void {
+    const follower = { conversation };
+    this.followers.add(follower);
+    this.sendFollowed();
+    return () => {
+      this.followers.delete(follower);
+      this.sendFollowed();
+    };
+  }
+
   /** Reports that the user is typing. It may be called for every key: it sends at most one frame in 2 s. */
   typing(conversation: string): void {
     if (Date.now() - this.lastTypingAt < typingIntervalMs) return;
@@ -112,6 +128,7 @@ class EventStream {
       this.sendToken();
       this.send({ type: "push" });
       if (this.watched.length > 0) this.renewWatches();
+      if (this.followers.size > 0) this.sendFollowed();
     };
     socket.onmessage = (message: MessageEvent<string>) => this.receive(JSON.parse(message.data));
     socket.onclose = ({ code }) => {
@@ -158,6 +175,11 @@ class EventStream {
       connectionState.set("live");
     }
     for (const listener of [...this.listeners]) listener(frame);
+  }
+
+  private sendFollowed(): void {
+    const ids = new Set([...this.followers].map(({ conversation }) => conversation));
+    this.send({ type: "follow", conversations: [...ids].slice(-maxFollowed) });
   }
 
   private sendToken(): void {

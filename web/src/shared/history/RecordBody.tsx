@@ -18,6 +18,7 @@ import { Button, DeliveryStatus, EmptyState, StaleBanner, WhenLoaded } from "../
 import { caseFacts, Description, itemFacts } from "../workitem";
 import { type RecordData, titleOfRecord } from "./record";
 import { t } from "./texts";
+import { useNewestInView } from "./useNewestInView";
 import type { LoadedRecord } from "./useRecord";
 
 /** A conversation's messages with its notes, summaries and wrap-ups between them. Only notes can be added. */
@@ -51,8 +52,9 @@ export function RecordBody({ record, withNoteForm }: { record: LoadedRecord; wit
 function Transcript({ data, reload, children }: { data: RecordData; reload: () => void; children: ReactNode }) {
   const { item, worktype } = data;
   const entries = entriesOf(data);
+  const ref = useNewestInView(entries.at(-1)?.key);
   return (
-    <section className="record-transcript" aria-label={t("transcript")}>
+    <section ref={ref} className="record-transcript" aria-label={t("transcript")}>
       {item && <Description item={item} />}
       {item && <Facts facts={[...itemFacts(item, worktype), ...caseFacts(item, worktype)]} />}
       {children}

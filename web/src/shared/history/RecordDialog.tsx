@@ -6,11 +6,17 @@ import { recordPath } from "./paths";
 import { RecordBody } from "./RecordBody";
 import { mediumOfConversation, outcomeOf, type RecordData, subjectOf, titleOfRecord } from "./record";
 import { t } from "./texts";
-import { useRecord } from "./useRecord";
+import { useFollowedRecord } from "./useRecord";
+
+interface RecordDialogProps {
+  id: string;
+  withNoteForm?: boolean;
+  onClose: () => void;
+}
 
 /** Shows a conversation above the page, with the reader's own rights. */
-export function RecordDialog({ id, onClose }: { id: string; onClose: () => void }) {
-  const record = useRecord(id);
+export function RecordDialog({ id, withNoteForm, onClose }: RecordDialogProps) {
+  const record = useFollowedRecord(id);
   const { data } = record;
   // The embedded desktop, which has a token, has no other pages.
   const footer = data && (
@@ -30,7 +36,7 @@ export function RecordDialog({ id, onClose }: { id: string; onClose: () => void 
     >
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the messages. */}
       <div className="record-scroller" tabIndex={0}>
-        <RecordBody record={record} />
+        <RecordBody record={record} withNoteForm={withNoteForm} />
       </div>
     </Dialog>
   );

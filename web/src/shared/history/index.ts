@@ -7,4 +7,5 @@ export { RecordBody } from "./RecordBody";
 export { RecordDialog } from "./RecordDialog";
 export { RecordFacts } from "./RecordFacts";
 export { agentsOf, mediumOfConversation, outcomeOf, type RecordData, subjectOf, titleOfRecord } from "./record";
-export { useRecord } from "./useRecord";
+export { SharesDialog } from "./SharesDialog";
+export { useFollowedRecord, useRecord } from "./useRecord";

@@ -1,5 +1,5 @@
-import { useState } from "react";
-import { api, hasStatus, type Loaded, readPages, useLoad } from "../api";
+import { useEffect, useState } from "react";
+import { api, events, hasStatus, type Loaded, readPages, useLoad } from "../api";
 import { accountChannel } from "../channels";
 import { isSpoken, readSpoken } from "../conversation";
 import { textFields } from "../text";
@@ -15,12 +15,39 @@ export interface LoadedRecord extends Loaded<RecordData> {
 /** Loads everything about a conversation once. The server audits the access. */
 export function useRecord(id: string): LoadedRecord {
   const [pages, setPages] = useState(1);
-  const result = useLoad((signal) => readRecord(id, pages, signal), [id]);
+  // A refusal replaces the loaded conversation, whereas a failed load leaves it.
+  const result = useLoad<{ record?: RecordData; refusal?: unknown }>(
+    (signal) =>
+      readRecord(id, pages, signal).then(
+        (record) => ({ record }),
+        (error: unknown) => (hasStatus(error, 403, 404) ? { refusal: error } : Promise.reject(error)),
+      ),
+    [id],
+  );
   const showOlder = () => {
     setPages(pages + 1);
     result.reload();
   };
-  return { ...result, showOlder };
+  return { ...result, data: result.data?.record, error: result.error ?? result.data?.refusal, showOlder };
+}
+
+/** Like `useRecord`, but loads the conversation again whenever it changes. */
+export function useFollowedRecord(id: string): LoadedRecord {
+  const record = useRecord(id);
+  const { loading, reload } = record;
+  const [isOutdated, setOutdated] = useState(false);
+  useEffect(() => events.follow(id), [id]);
+  useEffect(
+    () => events.subscribe((frame) => frame.type === "changed" && frame.conversation === id && setOutdated(true)),
+    [id],
+  );
+  // A reload aborts the running load, so on a slow connection a busy conversation would never appear.
+  useEffect(() => {
+    if (!isOutdated || loading) return;
+    setOutdated(false);
+    reload();
+  }, [isOutdated, loading, reload]);
+  return record;
 }
 
 /** A part can be missing because the server runs without its feature, or the user's role lacks it. */

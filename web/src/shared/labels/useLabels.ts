@@ -13,7 +13,7 @@ export function useLabels(id: string) {
   useEffect(
     () =>
       events.subscribe((frame) => {
-        const isOwn = frame.type === "labels" && frame.conversation === id;
+        const isOwn = (frame.type === "labels" || frame.type === "changed") && frame.conversation === id;
         if (isOwn || frame.type === "reset" || frame.type === "ready") reload();
       }),
     [id, reload],

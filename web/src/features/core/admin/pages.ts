@@ -113,7 +113,8 @@ export const otherPages: OtherPage[] = [
     group: "system",
     title: auditText("title"),
     icon: auditIcon,
-    allows: ({ permissions }) => permissions.includes("audit.read"),
+    allows: ({ permissions }) =>
+      permissions.includes("audit.read") || permissions.includes("conversations.searchAudit"),
     Page: AuditPage,
   },
   {

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from "react";
+import { navigate, usePath } from "../../../shared/router";
 import { Badge, toast } from "../../../shared/ui";
 import { t } from "./texts";
 import { useAlerts } from "./useAlerts";
@@ -7,7 +8,7 @@ import { useMentionAlerts } from "./useMentionAlerts";
 /** The number of open alerts, on the bell. It also announces a critical alert that arrives while the app is open. */
 export function OpenCount() {
   const { data } = useAlerts("open");
-  useMentionAlerts(data?.items);
+  useMentionAlerts(data?.items, usePath(), navigate);
   const newestSeen = useRef<number>();
   const critical = data?.items.find(({ severity }) => severity === "critical");
   useEffect(() => {

@@ -4,6 +4,8 @@ import { AlertsPage } from "./AlertsPage";
 import { OpenCount } from "./OpenCount";
 import { t } from "./texts";
 
+export { MentionsButton } from "./MentionsButton";
+
 export const alertsArea: Area = {
   path: "/alerts",
   label: t("alerts"),

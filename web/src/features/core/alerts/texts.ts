@@ -15,6 +15,9 @@ export const t = defineTexts({
   "empty.open": "No open alerts",
   "empty.all": "No alerts in the last 30 days",
   emptyHint: "Anything that needs your attention appears here, and the bell shows the count.",
+  mentions: "Mentions",
+  unreadMentions: "Mentions, {count} unread",
+  new: "New",
   newest: "Newest alerts",
   older: "Older alerts",
 } as const);

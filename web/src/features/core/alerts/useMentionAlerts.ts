@@ -2,29 +2,42 @@ import { useEffect, useRef } from "react";
 import { api } from "../../../shared/api";
 import type { InboxAlert } from "../../../shared/api/generated";
 import { recordsPath } from "../../../shared/history";
-import { isWithin, navigate, usePath } from "../../../shared/router";
+import { isWithin } from "../../../shared/router";
+import { useLatest } from "../../../shared/state";
 import { notify, playNotes, toast, usePageIsVisible } from "../../../shared/ui";
 
 const chime = [784, 988];
 
-/** Announces a mention that arrives while the app is open, and acknowledges one whose conversation is on screen. */
-export function useMentionAlerts(open: readonly InboxAlert[] | undefined): void {
-  const path = usePath();
+export function isMention(alert: InboxAlert): alert is InboxAlert & { link: string } {
+  return !!alert.link && isWithin(recordsPath, alert.link);
+}
+
+/**
+ * Announces a mention that arrives while the app is open, and acknowledges one whose conversation is on screen.
+ *
+ * @param shown The path of what is on screen.
+ * @param show Opens a mention's link.
+ */
+export function useMentionAlerts(
+  open: readonly InboxAlert[] | undefined,
+  shown: string | undefined,
+  show: (link: string) => void,
+): void {
   const isVisible = usePageIsVisible();
   const newestSeen = useRef<number>();
+  const latestShow = useLatest(show);
   useEffect(() => {
     if (!open) return;
-    for (const { id, title, detail, link } of open) {
-      if (!link || !isWithin(recordsPath, link)) continue;
+    for (const { id, title, detail, link } of open.filter(isMention)) {
       if (Number(id) > (newestSeen.current ?? Infinity)) {
         toast(title, "accent");
         playNotes(chime);
-        notify(link, title, detail, () => navigate(link));
+        notify(link, title, detail, () => latestShow(link));
       }
       // After a failure the alert stays in the inbox, where the user can acknowledge it.
-      if (link === path && isVisible)
+      if (link === shown && isVisible)
         api.post("/alerts/acknowledge", { body: { alerts: [id] } }).catch(() => undefined);
     }
     newestSeen.current = Math.max(newestSeen.current ?? 0, Number(open[0]?.id ?? 0));
-  }, [open, path, isVisible]);
+  }, [open, shown, isVisible, latestShow]);
 }

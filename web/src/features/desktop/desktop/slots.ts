@@ -5,6 +5,7 @@ import { RecentGroup } from "../search/RecentGroup";
 import { UnverifiedBadge } from "./conversation/UnverifiedBadge";
 import { FollowUpTool } from "./followup/FollowUpTool";
 import { SnoozedList } from "./followup/SnoozedList";
+import { SharesTool } from "./history/SharesTool";
 import { MacroTool } from "./macros/MacroTool";
 import type { Work } from "./model/work";
 import { CreateTask } from "./task/CreateTask";
@@ -15,7 +16,7 @@ import { redact } from "./thread/redact";
  * Mounted while a conversation is open, also after its end. A tool calls `useCommands` with `menu` to add entries to
  * the More menu, and renders only its dialogs.
  */
-export const conversationTools: ComponentType<{ work: Work }>[] = [FollowUpTool, MacroTool, CreateTask];
+export const conversationTools: ComponentType<{ work: Work }>[] = [FollowUpTool, MacroTool, CreateTask, SharesTool];
 
 /** Beside the customer's name in the header. */
 export const nameBadges: ComponentType<{ work: Work }>[] = [UnverifiedBadge];

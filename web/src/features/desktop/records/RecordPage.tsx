@@ -1,11 +1,19 @@
-import refreshIcon from "icons/arrow-clockwise.svg";
-import { useEffect } from "react";
-import { events, useSession } from "../../../shared/api";
-import { DesktopLink, RecordBody, RecordFacts, recordsPath, titleOfRecord, useRecord } from "../../../shared/history";
+import sharesIcon from "icons/people.svg";
+import { useState } from "react";
+import { useSession } from "../../../shared/api";
+import {
+  DesktopLink,
+  RecordBody,
+  RecordFacts,
+  recordsPath,
+  SharesDialog,
+  titleOfRecord,
+  useFollowedRecord,
+} from "../../../shared/history";
 import { ConversationLabels } from "../../../shared/labels";
 import { matchPath, usePath } from "../../../shared/router";
 import { NotFoundPage } from "../../../shared/shell";
-import { Badge, IconButton, Page, Section } from "../../../shared/ui";
+import { Badge, Button, Page, Section } from "../../../shared/ui";
 import { t } from "./texts";
 import "./RecordPage.css";
 
@@ -16,18 +24,21 @@ export function RecordPage() {
 }
 
 function Record({ id }: { id: string }) {
-  const record = useRecord(id);
-  const { data, reload } = record;
-  // A new alert can be a colleague's reply, or the mention that gives access.
-  useEffect(() => events.subscribe(({ type }) => type === "alerts" && reload()), [reload]);
-  const { user, clusterRoles } = useSession();
+  const record = useFollowedRecord(id);
+  const { data } = record;
+  const [showsShares, setShowsShares] = useState(false);
+  const { user, clusterRoles, permissions } = useSession();
   const mayLabel =
     clusterRoles.some((role) => role === "admin" || role === "supervisor") ||
     !!data?.conversation.segments.some(({ agent, connectedAt }) => agent === user.id && connectedAt);
   const actions = data && (
     <>
       <Badge>{t("readOnly")}</Badge>
-      <IconButton icon={refreshIcon} label={t("refresh")} onClick={reload} />
+      {permissions.includes("conversations.share") && (
+        <Button variant="ghost" icon={sharesIcon} onClick={() => setShowsShares(true)}>
+          {t("sharedWith")}
+        </Button>
+      )}
       <DesktopLink conversation={data.conversation} />
     </>
   );
@@ -44,6 +55,7 @@ function Record({ id }: { id: string }) {
           </Section>
         )}
       </div>
+      {data && showsShares && <SharesDialog id={id} onClose={() => setShowsShares(false)} />}
     </Page>
   );
 }

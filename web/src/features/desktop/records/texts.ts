@@ -4,5 +4,5 @@ export const t = defineTexts({
   conversation: "Conversation",
   details: "Details",
   readOnly: "Read only",
-  refresh: "Refresh",
+  sharedWith: "Shared with",
 } as const);

@@ -50,6 +50,7 @@ const fixedKinds = {
     "data-action-tests",
     "campaign-commands",
     "consent-reviews",
+    "conversation-shares",
     "do-not-contact-entries",
   ],
 } as const;
@@ -74,6 +75,10 @@ function timeOn(day: string, time: string): string | undefined {
   return date.getTime() >= 0 ? date.toISOString() : undefined;
 }
 
+export function periodOf({ from, to }: Filters): { from?: string; to?: string } {
+  return { from: timeOn(from, "00:00"), to: timeOn(to, "24:00") };
+}
+
 /** A command, such as the start of a campaign, is stored like a new document. */
 function actionOf({ kind, before, after }: Pick<Change, "kind" | "before" | "after">): string {
   if (kind === "campaign-commands") return textFields(after).get("command") ?? "";
@@ -90,8 +95,7 @@ export async function readChanges(
   const shared = {
     q: filters.q || undefined,
     id: filters.id || undefined,
-    from: timeOn(filters.from, "00:00"),
-    to: timeOn(filters.to, "24:00"),
+    ...periodOf(filters),
     limit: pageSize,
     cursor,
   };

@@ -1,6 +1,6 @@
 import signOutIcon from "icons/box-arrow-right.svg";
 import desktopIcon from "icons/chat-square-dots.svg";
-import { useEffect, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import { api, sessionState, signOut, useLoad, useSession } from "../../../../shared/api";
 import { CallStrip, PhoneButton, PhoneProvider } from "../../../../shared/phone";
 import { isWithin, navigate, usePath } from "../../../../shared/router";
@@ -36,8 +36,14 @@ import { t } from "./texts";
 import { openSignIn, useEmbeddedSession } from "./useEmbeddedSession";
 import "./EmbeddedApp.css";
 
+interface FrameParts {
+  activity?: Area;
+  /** The control for the user's mentions, in the bar. */
+  mentions: ReactNode;
+}
+
 /** The desktop without the shell, for a frame in a CRM. Of the other areas, only team chat and `activity` can be reached from it. */
-export function EmbeddedApp({ id, activity }: { id: string; activity: Area }) {
+export function EmbeddedApp({ id, activity, mentions }: FrameParts & { id: string }) {
   useEmbeddedSession(id);
   const embedding = useLoad(
     async (signal) => {
@@ -50,14 +56,14 @@ export function EmbeddedApp({ id, activity }: { id: string; activity: Area }) {
   return (
     <div className="shell-window">
       <CrashBoundary>
-        <WhenLoaded result={embedding}>{(loaded) => <Screen id={id} {...loaded} />}</WhenLoaded>
+        <WhenLoaded result={embedding}>{(loaded) => <Screen id={id} mentions={mentions} {...loaded} />}</WhenLoaded>
       </CrashBoundary>
       <Toasts />
     </div>
   );
 }
 
-function Screen({ id, parent, activity }: { id: string; parent: ParentWindow; activity?: Area }) {
+function Screen({ id, parent, ...parts }: FrameParts & { id: string; parent: ParentWindow }) {
   const { status, session } = useStore(sessionState);
   if (status === "unknown") return <Skeleton />;
   if (!session)
@@ -70,7 +76,7 @@ function Screen({ id, parent, activity }: { id: string; parent: ParentWindow; ac
     <PhoneProvider key={session.user.id}>
       <DesktopProvider>
         <TeamProvider>
-          <Frame parent={parent} activity={activity} isSignedIn={status === "signedIn"} />
+          <Frame parent={parent} {...parts} isSignedIn={status === "signedIn"} />
         </TeamProvider>
         {status === "expired" && (
           <Modal label={t("signIn")} className="shell-entry-screen">
@@ -94,7 +100,7 @@ function SignIn({ id, description }: { id: string; description: string }) {
   );
 }
 
-function Frame({ parent, activity, isSignedIn }: { parent: ParentWindow; activity?: Area; isSignedIn: boolean }) {
+function Frame({ parent, activity, mentions, isSignedIn }: FrameParts & { parent: ParentWindow; isSignedIn: boolean }) {
   const desktop = useDesktop();
   const session = useSession();
   const path = usePath();
@@ -111,6 +117,7 @@ function Frame({ parent, activity, isSignedIn }: { parent: ParentWindow; activit
         <PhoneButton />
         <UnreadBadge />
         <span className="embed-user muted truncate">{session.user.name}</span>
+        {mentions}
         <TeamUnread />
         {areas.map((area) => (
           <IconButton

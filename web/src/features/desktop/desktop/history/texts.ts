@@ -13,4 +13,6 @@ export const t = defineTexts({
   wrapUpNote: "Wrap-up: {text}",
   enlarge: "Enlarge",
   showMore: "Show more",
+  sharedWith: "Shared with",
+  sharing: "Conversation",
 } as const);
