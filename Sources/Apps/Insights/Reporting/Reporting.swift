@@ -6,7 +6,7 @@ package enum Reporting: Feature {
     package static let permissions = [Permission.readReports, .readAllReports, .manageRollUps]
     package static let migrations = [
         factSchema, rollUpSchema, taskSchema, messageSchema, "ALTER TABLE report_legs ADD converted boolean",
-        openResponseSchema, unmeasuredIndex, awaySchema, repeatSchema,
+        openResponseSchema, unmeasuredIndex, awaySchema, repeatSchema, RetainedValues.schema,
     ]
 
     package static var automaticTables: [String] {
