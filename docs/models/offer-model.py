@@ -28,7 +28,7 @@ from offer_park import Park
 from offer_recovery import A, AW, Bad, C, CN, H, MARK, RG, Recovery, W, WR
 
 FIXED = dict(subst=1, tie=1, ringack=1, cond=1, status=1, cmp=1,
-             bug_agentclock=0, bug_unseen=0, bug_freeoff=0, bug_late=0, bug_nofifo=0, bug_release=0, bug_nextearly=0, bug_againearly=0,
+             bug_agentclock=0, bug_unseen=0, bug_freeoff=0, bug_late=0, bug_nofifo=0, bug_release=0, bug_nextearly=0, bug_againearly=0, bug_wakeearly=0,
              strict=0, bug_oldepoch=0, bug_oldsource=0, bug_keepslots=0, bug_keepaward=0, bug_keeptickets=0, bug_keepunknown=0, bug_noreissue=0, bug_nolost=0, bug_marklate=0,
              bug_sameticket=0, bug_zero=0, bug_blocks=0, bug_substexcluded=0)
 
@@ -60,7 +60,7 @@ class Model(Recovery, Exclusion):
 
     def initial(s):
         onq = 0 if 'presence' in s.ev else 1
-        return (tuple((0, 0, 0, 0, -1) for _ in range(s.Cn)),        # conversation: phase, n, pending, wantEnd, owner
+        return (tuple((0, 0, 0, 0, -1) for _ in range(s.Cn)),        # conversation: phase (0 new, 1 open, 2 ended, 3 unknown, 4 snoozed), n, pending, wantEnd, owner
                 tuple((None,) * s.Cn for _ in range(s.Q)),           # queue: per conversation None | (n, st, agent, k, rung)
                 tuple((onq, 0, ()) for _ in range(s.Ag)),            # agent: onQueue, notResponding, ((c, n, st, id), ...)
                 ((),) * s.nch,
@@ -201,7 +201,15 @@ class Model(Recovery, Exclusion):
                     if v['bug_nextearly']:
                         emit(f'c{c} BUG issues next ticket early', 0, cv=(c, (1, n + 1, 0, 0, -1)),
                              sends=[(s.cq(c, q), ('withdraw', n, kind)), (s.cq(c, s.queue_of(c, n + 1)), ('enqueue', n + 1))])
+                if 'snooze' in ev and not want and pend == 0 and n < s.N:
+                    emit(f'c{c} is snoozed: withdraw({n},snooze)', 0, cv=(c, (1, n, 'S', 0, own)), sends=[(s.cq(c, q), ('withdraw', n, 'S'))])
+                if pend == 'S' and not want:
+                    emit(f'the snooze of c{c} ends during its withdrawal', 0, cv=(c, (1, n, 'woken', 0, own)))
+            elif ph == 4 and 'end' in ev:
+                emit(f'c{c} ends while it is snoozed', 0, cv=(c, (2, n, 0, 1, -1)))
 
+            if ph == 4 or v['bug_wakeearly'] and pend == 'S':
+                emit(f'c{c} wakes', 0, cv=(c, (1, n + 1, 0, 0, -1)), sends=[(s.cq(c, s.queue_of(c, n + 1)), ('enqueue', n + 1))])
             if 'again' in ev and n < s.N and (ph == 2 or v['bug_againearly'] and want):
                 emit(f'c{c} has ended, and its customer writes again', 0, cv=(c, (1, n + 1, 0, 0, -1)), sends=[(s.cq(c, s.queue_of(c, n + 1)), ('enqueue', n + 1))])
 
@@ -441,7 +449,7 @@ class Model(Recovery, Exclusion):
             elif e and e[0] == n:
                 if e[1] == C and kind == 'M': raise Bad(f'I3: {lab}: moves a ticket away from the agent whose accept was answered 200')
                 sends = [(s.qc(q, c), ('withdrawn', n))]
-                if e[1] in (H, A, C): sends.append((s.qa(q, e[2]), ('free', c, n, e[3], 'end' if e[1] == C else 'off')))
+                if e[1] in (H, A, C): sends.append((s.qa(q, e[2]), ('free', c, n, e[3], 'end' if e[1] == C and kind != 'S' else 'off')))
                 emit(lab, 1, q=[(q, c, None)], pop=i, sends=sends)
             elif MARK in ch[i] or s.closed_before(st, q, c, n): emit(lab + ': closed before, ignored', 1, pop=i)
             else: raise Bad(f'I4: {lab}: unknown ticket, and no answer is under way')
@@ -457,6 +465,7 @@ class Model(Recovery, Exclusion):
         elif o == 'withdrawn':
             if m[1] != n: emit(lab, 1, pop=i)
             elif want: emit(lab + ': ended', 1, cv=(c, (2, n, 0, 1, -1)), pop=i, ex=s.without(st, c))
+            elif pend == 'S': emit(lab + ': snoozed', 1, cv=(c, (4, n, 0, 0, -1)), pop=i)
             else:
                 n2 = s.next_ticket(n, pend)
                 emit(lab + ': next ticket', 1, cv=(c, (1, n2, 0, 0, -1)), pop=i, sends=[(s.cq(c, s.queue_of(c, n2)), ('enqueue', n2))],
@@ -501,7 +510,7 @@ class Model(Recovery, Exclusion):
             if ph and all(not ch[s.cq(c, q)] and not ch[s.qc(q, c)] for q in range(s.Q)):
                 live = [(q, qs[q][c]) for q in range(s.Q) if qs[q][c]]
                 if ph == 1 and (len(live) != 1 or live[0][1][0] != n or live[0][0] != s.queue_of(c, n)): return f'I4: ticket c{c}.{n} is lost'
-                if ph >= 2 and live: return f'I4: c{c} {"ended" if ph == 2 else "is unknown"} but stands in a line'
+                if ph >= 2 and live: return f'I4: c{c} {("ended", "is unknown", "is snoozed")[ph - 2]} but stands in a line'
                 if ph == 1 and pend: return f'I4: c{c} waits for a reply that never comes'
                 if ph == 1 and live[0][1][1] == C and own != live[0][1][2]: return f'I4: c{c} does not know its owner'
         return s.reused(st) if s.rec else s.offered_though_excluded(st)
@@ -603,6 +612,8 @@ SUITE = {
     'queue leaderless for ever': ('ok', K(2, 1, 0, 1, L=1, ev=('giveup', 'end', 'stale', 'dropaward'), downq=0)),
     '2 queues 2 agents 1 conv, transfers, wrap-up': ('ok', K(2, 2, 0, N=2, L=1, ev=CORE + ('wrap',) + MOVE)),
     '2 queues 1 agent 1 conv, whose customer writes again': ('ok', K(2, 1, 0, N=3, ev=BASIC + ('wrap', 'again'))),
+    '2 queues 1 agent 1 conv, snoozes and moves': ('ok', K(2, 1, 0, N=3, L=1, ev=CORE + ('wrap', 'snooze') + MOVE)),
+    '1 queue 2 agents 1 conv, snoozes and reopens': ('ok', K(1, 2, 0, N=2, L=1, ev=BASIC + ('snooze', 'again'))),
     '2 queues 2 agents 2 conv': ('ok', K(2, 2, 0, 1, L=1, ev=('giveup',))),
     '1 queue 3 agents 1 conv (rings)': ('ok', K(1, 3, 0, ev=('giveup', 'timeout', 'end'))),
     'without status?': ('ok', K(2, 1, 0, N=2, ev=ALL + MOVE, status=0)),
@@ -627,11 +638,13 @@ SUITE = {
     'bug: late grant not released': ('I4', K(1, 1, 0, ev=ALL, bug_release=1)),
     'bug: next ticket before withdrawn': ('I1', K(2, 1, 0, N=2, ev=ALL + MOVE, bug_nextearly=1)),
     'bug: who writes while it ends is taken at once': ('I1', K(2, 1, 0, N=2, ev=BASIC + ('again',), bug_againearly=1)),
+    'bug: a snooze wakes before its ticket is withdrawn': ('I1', K(2, 1, 0, N=2, ev=BASIC + ('snooze',), bug_wakeearly=1)),
     # forced recovery: rec = how often (queues, agents, conversations) may lose their log
     'recovery: 1/1/1 all events, each once': ('ok', K(1, 1, 0, ev=ALL, rec=(1, 1, 1))),
     'recovery: 1/1/1, queue and agent twice': ('ok', K(1, 1, 0, ev=CORE + ('wrap',), rec=(2, 2, 0))),
     'recovery: 2/1/1 moves, wrap-up, each once': ('ok', K(2, 1, 0, N=2, L=1, ev=CORE + ('wrap',) + MOVE, rec=(1, 1, 1))),
     'recovery: 2/1/1 moves, wrap-up, both queues or one twice': ('ok', K(2, 1, 0, N=2, L=1, ev=CORE + ('wrap',) + MOVE, rec=(2, 0, 0))),
+    'recovery: 2/1/1 snoozes, each once': ('ok', K(2, 1, 0, N=2, L=1, ev=BASIC + ('snooze',), rec=(1, 1, 1))),
     'recovery: 1/2/1 each once': ('ok', K(1, 2, 0, L=1, ev=BASIC, rec=(1, 1, 1))),
     'recovery: 1/2/1 queue twice': ('ok', K(1, 2, 0, L=1, ev=BASIC, rec=(2, 0, 0))),
     'recovery: 1/2/1 both agents or one twice': ('ok', K(1, 2, 0, L=1, ev=BASIC, rec=(0, 2, 0))),

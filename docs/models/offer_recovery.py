@@ -52,7 +52,7 @@ class Recovery:
             lose(f'a{a} RECOVERS: all slots lost, off queue', (rq, ra - 1, rc), [s.qa(q, a) for q in mine], [s.aq(a, q) for q in mine],
                  ags=ags[:a] + ((0, 0, ()),) + ags[a + 1:])
         for c, (ph, n, pend, want, own) in enumerate(convs) if rc else ():
-            if ph != 1: continue
+            if ph not in (1, 4): continue
             ghost = 'direct' in s.ev and pend in ('E', 'T') and own >= 0     # an `over` may still be under way from the lost incarnation
             lose(f'c{c} RECOVERS: unknown from now on', (rq, ra, rc - 1), [s.qc(q, c) for q in range(s.Q)], [s.cq(c, q) for q in range(s.Q)],
                  convs=convs[:c] + ((3, n, pend, 0, own) if ghost else (3, n, 0, 0, -1),) + convs[c + 1:])
@@ -100,6 +100,7 @@ class Recovery:
             label = f'c{c} learns that q{q} recovered'
             if ph == 1 and s.queue_of(c, n) == q and not s.v['bug_noreissue']:
                 if want: new = (2, n, 0, 1, -1); label += ': ended'
+                elif pend == 'S': new = (4, n, 0, 0, -1); label += ': snoozed'
                 else:
                     n2 = n if s.v['bug_sameticket'] and not pend else s.next_ticket(n, pend)
                     new = (1, n2, 0, 0, -1); label += f': ticket {n2}'
