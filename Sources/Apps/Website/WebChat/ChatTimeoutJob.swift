@@ -39,12 +39,12 @@ struct ChatTimeoutJob: Sendable {
     /// A follow-up is work that an agent owes, so nothing ends it before an agent has it again. The visitor has
     /// usually left long before, and leaving ends it only if the visitor has been there since.
     private func check(followUp id: String) async throws -> JobKind.Outcome {
+        let nextCheck = services.now + ChatTimeout.longestPause
         guard let conversation = try await thread.cluster.conversationIfPresent(id), conversation.endedAt == nil,
             let followUp = conversation.followUp
         else { return .done }
         let session = try await sessions.session(of: id)
         guard let deployment = session?.deployment ?? WebChat.deployment(of: conversation) else { return .done }
-        let nextCheck = services.now + ChatTimeout.longestPause
         guard let returned = followUp.returnedAt else { return .again(at: max(followUp.until ?? nextCheck, nextCheck)) }
         let served = conversation.segments.filter { $0.roleValue == .owner }.compactMap(\.connectedAt)
         guard let since = served.filter({ $0 >= returned }).min() else { return .again(at: nextCheck) }
