@@ -604,7 +604,7 @@ export type BackupRecord = {
   customer?: string | null;
   format?: number | null;
   id: string;
-  kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript" | "workItem" | "workItemHistory" | "redaction";
+  kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript" | "workItem" | "workItemHistory" | "redaction" | "gap";
 };
 
 export type BackupRecordPage = {
@@ -5729,11 +5729,17 @@ export type Redaction = {
   conversation: string;
   file?: number | null;
   message?: number | null;
+  only?: "text" | "passage" | null;
   record?: string | null;
   time: string;
 };
 
-export type RedactionInput = { file?: number | null; message?: number | null; record?: string | null };
+export type RedactionInput = {
+  file?: number | null;
+  message?: number | null;
+  only?: "text" | null;
+  record?: string | null;
+};
 
 export type RedactionPage = { asOf: string; items: Redaction[]; nextCursor?: string | null };
 
@@ -5894,7 +5900,7 @@ export type RestoredRecord = {
   format?: number | null;
   id: string;
   keys?: string | null;
-  kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript" | "workItem" | "workItemHistory" | "redaction";
+  kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript" | "workItem" | "workItemHistory" | "redaction" | "gap";
 };
 
 export type RetainedData = {
