@@ -26,6 +26,10 @@ package struct ARIClient: Sendable {
         let system: System
     }
 
+    private struct Variable: Decodable {
+        let value: String
+    }
+
     private struct Module: Decodable {
         let name: String
         let status: String
@@ -56,6 +60,13 @@ package struct ARIClient: Sendable {
     package func channels() async throws -> [ARIChannel] { try await request("GET", "channels") }
     package func bridges() async throws -> [ARIBridge] { try await request("GET", "bridges") }
     package func endpoints() async throws -> [ARIEndpoint] { try await request("GET", "endpoints/PJSIP") }
+
+    /// Reads a channel's variable, or evaluates a function of the dial plan on it.
+    package func variable(_ name: String, of channel: String) async throws -> String {
+        let read: Variable = try await request(
+            "GET", "channels/\(FormEncoding.escape(channel))/variable", ["variable": name])
+        return read.value
+    }
 
     func createExternalMedia<Variables: Decodable & Sendable>(
         _ query: Query, as type: Variables.Type
@@ -126,7 +137,7 @@ package struct ARIClient: Sendable {
         try await send("POST", "bridges/\(id)", ["type": "mixing,dtmf_events,proxy_media"])
     }
 
-    /// Returns Asterisk's version.
+    /// Returns Asterisk's version. An Asterisk that has run since an earlier release loads the newer modules and dial plan.
     /// - Throws: if it is too old or lacks a module.
     package func check() async throws -> String {
         let information: Information = try await request("GET", "asterisk/info", ["only": "system"])
@@ -134,12 +145,19 @@ package struct ARIClient: Sendable {
         guard Int(version.prefix(while: \.isNumber)) ?? Self.oldestVersion >= Self.oldestVersion else {
             throw StartupError("Asterisk \(version) is too old. Tandem needs \(Self.oldestVersion) or later.")
         }
-        let modules: [Module] = try await request("GET", "asterisk/modules")
-        let missing = Set(AsteriskFolder.modules).subtracting(modules.filter { $0.status == "Running" }.map(\.name))
+        for module in try await missingModules() { try? await send("POST", "asterisk/modules/\(module)") }
+        let missing = try await missingModules()
         guard missing.isEmpty else {
             throw StartupError("Asterisk has not loaded these modules: \(missing.sorted().joined(separator: ", ")).")
         }
+        try await send("PUT", "asterisk/modules/pbx_config.so")
         return version
+    }
+
+    private func missingModules() async throws -> [String] {
+        let modules: [Module] = try await request("GET", "asterisk/modules")
+        let running = Set(modules.filter { $0.status == "Running" }.map(\.name))
+        return AsteriskFolder.modules.filter { !running.contains($0) }
     }
 
     /// Delivers events until the connection ends. Those that occur during `opened` follow it. A malformed event is

@@ -35,7 +35,7 @@ package struct AsteriskFolder: Sendable {
         res_ari_bridges res_ari_playbacks res_ari_recordings res_ari_endpoints res_ari_asterisk res_ari_applications \
         chan_pjsip chan_rtp chan_websocket app_stasis bridge_simple bridge_softmix format_sln format_pcm pbx_config \
         codec_ulaw codec_alaw codec_a_mu codec_g722 codec_resample func_channel app_amd app_waitforsilence \
-        res_pjsip_header_funcs chan_bridge_media
+        res_pjsip_header_funcs chan_bridge_media res_hep res_hep_pjsip
         """.split(separator: " ").map { "\($0).so" }
 
     package let settings: Settings.Voice
@@ -80,7 +80,9 @@ package struct AsteriskFolder: Sendable {
             }
             let password = read(.etc, "ari.secret").map { String(decoding: $0, as: UTF8.self) } ?? Signer.randomID()
             try write(password.utf8, to: .etc, "ari.secret")
-            for (name, text) in files(password: password) { try write((text + "\n").utf8, to: .etc, name + ".conf") }
+            for (name, text) in try files(password: password) {
+                try write((text + "\n").utf8, to: .etc, name + ".conf")
+            }
             for include in Include.allCases where read(.etc, include.file) == nil {
                 try write([], to: .etc, include.file)
             }
@@ -94,14 +96,15 @@ package struct AsteriskFolder: Sendable {
         }
     }
 
-    private func files(password: String) -> [(String, String)] {
+    private func files(password: String) throws -> [(String, String)] {
         let music = [Self.defaultMusic, Self.ringing].map { Self.musicClass($0, sound: path(.music, $0)) }
         let unused = "stasis ccss cel features acl udptl pjproject websocket_client chan_websocket manager"
         let loads: String = Self.modules.map { "load=\($0)\n" }.joined()
         let empty: [(String, String)] = unused.split(separator: " ").map { (String($0), "") }
         let configured: [(String, String)] = [
-            ("asterisk", directories), ("pjsip", sip), ("extensions", dialPlan), ("cdr", "[general]\nenable=no"),
-            ("amd", Self.machineDetection),
+            ("asterisk", directories), ("pjsip", try sipConfiguration()), ("extensions", dialPlan),
+            ("cdr", "[general]\nenable=no"),
+            ("amd", Self.machineDetection), ("hep", "[general]\ncapture_address=127.0.0.1:\(settings.ariPort)"),
             ("modules", "[modules]\nautoload=no\n\(loads)"),
             ("http", "[general]\nenabled=yes\nbindaddr=127.0.0.1\nbindport=\(settings.ariPort)\nsessionlimit=10000"),
             ("ari", "[general]\nenabled=yes\nwebsocket_write_timeout=5000\n[tandem]\ntype=user\npassword=\(password)"),
@@ -146,12 +149,19 @@ package struct AsteriskFolder: Sendable {
         maximum_number_of_words=4
         """
 
+    private static func arrival(at pattern: String) -> String {
+        """
+        exten => \(pattern),1,Stasis(\(ARIClient.application),inbound,${CHANNEL(endpoint)},${CHANNEL(pjsip,secure)})
+         same => n,Hangup(42)
+        """
+    }
+
     /// A call that arrives while the applications are down is refused with 503, so that the carrier tries elsewhere.
+    /// Besides numbers, carriers call an account's name, or no user at all, which Asterisk names `s`.
     private var dialPlan: String {
         """
         [\(Self.context)]
-        exten => _[+0-9*]!,1,Stasis(\(ARIClient.application),inbound,${CHANNEL(endpoint)},${CHANNEL(pjsip,secure)})
-         same => n,Hangup(42)
+        \(["_[+0-9*]!", "_[a-zA-Z_].", "s"].map(Self.arrival).joined(separator: "\n"))
         [\(Self.listeningContext)]
         exten => answer,1,AMD()
          same => n,Stasis(\(ARIClient.application),heard,${AMDSTATUS},${AMDCAUSE})
@@ -160,36 +170,5 @@ package struct AsteriskFolder: Sendable {
          same => n,Stasis(\(ARIClient.application),heard)
          same => n,Hangup()
         """
-    }
-
-    private var sip: String {
-        let sip = settings.sip
-        let host = sip.host.contains(":") ? "[\(sip.host)]" : sip.host
-        let behindNAT = sip.publicAddress.map {
-            "external_signaling_address=\($0)\nexternal_media_address=\($0)\n"
-                + ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "127.0.0.0/8"].map { "local_net=\($0)\n" }.joined()
-        }
-        func transport(_ name: String, port: Int) -> String {
-            "[\(name)]\ntype=transport\nprotocol=\(name)\nbind=\(host):\(port)\n\(behindNAT ?? "")"
-        }
-        var text = transport("udp", port: sip.port) + transport("tcp", port: sip.port)
-        if let certificate = sip.certificate, let key = sip.key {
-            text += transport("tls", port: sip.tlsPort) + "cert_file=\(certificate)\npriv_key_file=\(key)\n"
-            text += "ca_list_file=\(sip.authority ?? "/etc/ssl/certs/ca-certificates.crt")\n"
-            text += "method=tlsv1_2\nverify_server=yes\nallow_wildcard_certs=yes\n"
-        }
-        // With these timers a trunk that does not respond is given up after 8 seconds, not 32.
-        return """
-            [system]
-            type=system
-            timer_t1=125
-            timer_b=8000
-            [global]
-            type=global
-            user_agent=Tandem
-            endpoint_identifier_order=auth_username,ip,username
-            max_initial_qualify_time=1
-            \(text)#include \(Include.endpoints.file)
-            """
     }
 }

@@ -69,6 +69,12 @@ package struct DialPlan: Sendable {
         return PhoneReading(fromCarrier: text, country: country, format: format).number?.e164 ?? Self.digits(of: text)
     }
 
+    /// Returns the number of a call to a trunk's account, given the users that its headers name.
+    package func dialledNumber(among named: [String], addressedTo user: String, on trunk: Trunk) -> String {
+        let own = (named + [user]).first { normalized($0).flatMap { numbers[$0] } != nil }
+        return own ?? named.first { !trunk.isAddressedByAccount($0) } ?? trunk.callerId ?? user
+    }
+
     private func ownNumber(_ text: String) -> String? {
         let plain = Self.removingPunctuation(from: text)
         return (numbers[plain] ?? numbers["+" + plain])?.number
@@ -139,7 +145,7 @@ package struct DialPlan: Sendable {
     }
 
     package func trunk(ofEndpoint name: String) -> (id: String, trunk: Trunk)? {
-        trunks.first { $0.value.enabled && $0.value.endpoint($0.key) == name }.map { ($0.key, $0.value) }
+        trunks.first { $0.value.enabled && $0.value.endpoints($0.key).contains(name) }.map { ($0.key, $0.value) }
     }
 
     package func phone(of user: String) -> String? { phonesByUser[user] }

@@ -86,7 +86,10 @@ extension Exchange {
     /// Takes up the calls that were running before a restart, and hangs up what belongs to none.
     private func recover(since start: Date) async throws {
         let version = try await ari.check()
-        try await configureAsterisk(isForced: true)
+        // A reload waits for the DNS, whose outage must not keep the calls from being taken up.
+        do { try await configureAsterisk(isForced: true) } catch {
+            report("Asterisk has not loaded its configuration, which is repeated", error)
+        }
         let all = try await ari.channels()
         let channels = Dictionary(all.map { ($0.id, $0.isUp) }) { first, _ in first }
         let bridges = try await ari.bridges()
@@ -157,11 +160,12 @@ extension Exchange {
         var caller = Party(number: nil, now: services.now)
         caller.channel = channel.id
         caller.phase = .ringing
+        let dialled = await dialledNumber(of: channel, in: plan)
         var divisions: [String]?
         let transport: SIPTransport
         if let (id, trunk) = plan.trunk(ofEndpoint: arguments[1]) {
             caller.trunk = id
-            caller.number = plan.callerNumber(channel.callerNumber, calling: channel.dialledNumber, on: id)
+            caller.number = plan.callerNumber(channel.callerNumber, calling: dialled, on: id)
             transport = trunk.transport
 
         } else if let phone = plan.phones[arguments[1]],
@@ -177,7 +181,7 @@ extension Exchange {
         }
         // Asterisk accepts an endpoint's calls on any transport.
         guard transport != .tls || arguments[2] == "1" else { throw Refusal.forbidden }
-        let destination = await permittedDestination(of: channel.dialledNumber, from: divisions, in: plan)
+        let destination = await permittedDestination(of: dialled, from: divisions, in: plan)
         guard let stored = StoredCall(from: caller, to: destination, in: plan, now: services.now) else {
             throw divisions == nil ? Refusal.unassigned : .forbidden
         }

@@ -19,14 +19,17 @@ struct TelephonyHealth: APIModel {
         }
 
         static let rules = [
-            "state": FieldRule(note: "Unknown until Asterisk has loaded it, and for a trunk without health checks.")
+            "state": FieldRule(
+                note: "Unknown until Asterisk has loaded it, and for a trunk without health checks or registration."),
+            "problem": FieldRule(note: "Why a trunk's registration has failed."),
         ]
         let id: String
         let name: String
-        let state: State
+        var state: State
         let isLoaded: Bool
-        let channels: Int
+        var channels: Int
         var maximumChannels: Int?
+        var problem: String?
     }
 
     static let rules = ["isConfigured": FieldRule(note: "Whether an instance has voice in its configuration.")]
@@ -77,6 +80,12 @@ extension Exchange {
                     if isRequested || announced == nil { announced = try await refreshPhones(changedSince: announced) }
                     if isConnected { try await configureAsterisk(isForced: false) }
                     speaker.deleteUnusedSounds()
+                    // Asterisk resolves the names of carriers only when it loads them.
+                    if isConnected, !isRequested, round % 6 == 0,
+                        plans.latest.trunks.values.contains(where: \.isKnownByName)
+                    {
+                        try await ari.send("PUT", "asterisk/modules/res_pjsip_endpoint_identifier_ip.so")
+                    }
                 case .recordings:
                     if isConnected { try await recordings.storeFinished() }
                     try await CallDetails.storeSubmitted(from: folder, services)
@@ -117,7 +126,8 @@ extension Exchange {
             music += AsteriskFolder.musicClass(prompt.file, sound: sound)
         }
         for (include, text) in [
-            (AsteriskFolder.Include.music, music), (.endpoints, SIPEndpoints.configuration(of: plan)),
+            (AsteriskFolder.Include.music, music),
+            (.endpoints, folder.certificateStamp + SIPEndpoints.configuration(of: plan)),
         ]
         where try folder.update(include, to: text) || isForced {
             do {
@@ -131,7 +141,8 @@ extension Exchange {
                 throw error
             }
         }
-        let trunks = plan.trunks.filter(\.value.enabled).map { id, trunk in trunk.endpoint(id) }
+        let trunks = plan.trunks.filter(\.value.enabled).flatMap { id, trunk in trunk.endpoints(id) }
+        registrations.withLock { $0.keep(plan.trunks.values.filter(\.enabled).compactMap(\.registeredAddress)) }
         loadedEndpoints.withLock { $0 = Set(trunks).union(plan.phones.keys) }
     }
 
@@ -167,7 +178,14 @@ extension Exchange {
         health.calls = sessions.count
         health.browsers = browsers.count
         health.trunks = plan.trunks.filter(\.value.enabled).sorted { $0.key < $1.key }.map { id, trunk in
-            var state = peer(id, trunk.name, endpoint: trunk.endpoint(id), isChecked: trunk.checksHealth)
+            var state = peer(id, trunk.name, endpoint: trunk.outgoingEndpoint(id), isChecked: trunk.checksHealth)
+            state.channels = trunk.endpoints(id).reduce(0) { $0 + (endpoints[$1]?.channels.count ?? 0) }
+            if version != nil, let outcome = registration(of: trunk) {
+                state.problem = outcome.problem
+                if outcome != .accepted || !trunk.checksHealth {
+                    state.state = outcome == .accepted ? .online : .offline
+                }
+            }
             state.maximumChannels = trunk.maximumChannels
             return state
         }
@@ -208,8 +226,10 @@ extension Exchange {
             defer { earlier = offline }
             return earlier.intersection(offline)
         }
-        alerts += health.trunks.filter { lasting.contains($0.id) }.map {
-            alert("trunks/\($0.id)", "The trunk \($0.name) is down", "Its peer does not respond to SIP OPTIONS.")
+        alerts += health.trunks.filter { lasting.contains($0.id) || $0.problem != nil }.map {
+            alert(
+                "trunks/\($0.id)", "The trunk \($0.name) is down",
+                $0.problem ?? "Its peer does not respond to SIP OPTIONS.")
         }
         if let unreadable = try await SetAsideFiles(folder: folder, services: services).sweep() {
             alerts.append(unreadable)

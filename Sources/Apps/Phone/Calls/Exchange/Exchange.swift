@@ -46,6 +46,7 @@ final class Exchange: Sendable {
     let taskChanges = Changes()
     let dueTasks = Mutex<Set<PeriodicTask>>([])
     let offlineTrunks = Mutex<Set<String>>([])
+    let registrations = Mutex(Registrations())
     /// The endpoints of the last finished reload. During a reload, Asterisk lists a new one but still refuses its peer.
     let loadedEndpoints = Mutex<Set<String>>([])
     private let source = Mutex<(any CallSource)?>(nil)
@@ -92,6 +93,7 @@ final class Exchange: Sendable {
 
     @Sendable func run() async {
         await withDiscardingTaskGroup { group in
+            group.addTask { await self.followSIP() }
             group.addTask { await self.followAsterisk() }
             group.addTask { await self.followCluster() }
             group.addTask { await self.dialer.run() }

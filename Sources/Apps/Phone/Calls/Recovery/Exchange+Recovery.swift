@@ -25,8 +25,10 @@ extension Exchange {
         }
         guard !lost.isEmpty else { return calls }
         let taken = Set(calls.flatMap(\.resources))
-        let free = channels.filter { !taken.contains($0.id) }.map {
-            LiveChannel($0, bridges: bridges, plan: plans.latest, now: services.now)
+        var free: [LiveChannel] = []
+        for channel in channels where !taken.contains(channel.id) {
+            let dialled = await dialledNumber(of: channel, in: plans.latest)
+            free.append(LiveChannel(channel, dialled: dialled, bridges: bridges, plan: plans.latest, now: services.now))
         }
         let rebuilt = rebuild(lost, from: free, beside: calls)
         try await setAside(lost, keeping: calls + rebuilt)

@@ -14,11 +14,11 @@ struct LiveChannel {
     private(set) var party: Party
     private let isInApplication: Bool
 
-    init(_ channel: ARIChannel, bridges: [ARIBridge], plan: DialPlan, now: Date) {
+    init(_ channel: ARIChannel, dialled: String, bridges: [ARIBridge], plan: DialPlan, now: Date) {
         id = channel.id
         isUp = channel.isUp
         bridge = bridges.first { $0.channels.contains(channel.id) }?.id
-        dialled = channel.dialledNumber
+        self.dialled = dialled
         isInApplication = channel.isInApplication
         createdAt = channel.createdAt ?? now
         let user = Browsers.isBrowser(id) ? Browsers.user(of: id) : channel.endpoint.flatMap { plan.phones[$0] }?.user

@@ -214,13 +214,17 @@ final class CallParties {
         guard let trunk = session.exchange.plans.latest.trunks[name] else { return }
         var callerID = session.state.ownNumber.flatMap { $0.hasPrefix("+") ? $0 : nil } ?? trunk.callerId
         if trunk.passesCallerId, seat != .customer { callerID = shownNumber(to: seat, in: session) ?? callerID }
-        if let name = session.stored.campaign?.callerName { callerID = callerID.map { "\"\(name)\" <\($0)>" } }
+        let dialing = trunk.dialing(
+            name, number: number, callerID: callerID, callerName: session.stored.campaign?.callerName,
+            country: session.exchange.plans.latest.country)
         try await originate(
-            trunk.dialString(name, number: number), for: seat, callerID: callerID, trunk: name, in: session)
+            dialing.endpoint, for: seat, callerID: dialing.callerID, trunk: name, variables: dialing.variables,
+            in: session)
     }
 
     private func originate(
-        _ endpoint: String, for seat: Seat, callerID: String?, trunk: String?, in session: isolated CallSession
+        _ endpoint: String, for seat: Seat, callerID: String?, trunk: String?, variables: [String: String] = [:],
+        in session: isolated CallSession
     ) async throws {
         session.stored.serial += 1
         // Asterisk refuses an id that is the start of another.
@@ -238,8 +242,8 @@ final class CallParties {
         do {
             // Desk phones that allow it answer a campaign's call by themselves.
             let answers = seat != .customer && trunk == nil && session.stored.campaign?.deadline != nil
-            let body: JSONValue? =
-                answers ? ["variables": ["PJSIP_HEADER(add,Call-Info)": "<sip:tandem>;answer-after=0"]] : nil
+            let all = answers ? ["PJSIP_HEADER(add,Call-Info)": "<sip:tandem>;answer-after=0"] : variables
+            let body: JSONValue? = all.isEmpty ? nil : ["variables": .object(all.map { .init($0, .text($1)) })]
             try await session.exchange.ari.send("POST", "channels/\(channel)", query, body: body)
         } catch let refusal as ARIClient.Refusal {
             // 500 means that the peer is offline.

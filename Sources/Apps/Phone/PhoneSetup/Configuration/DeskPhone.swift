@@ -39,7 +39,7 @@ package struct DeskPhone: ConfigurationKind {
         try await requireUnique(
             id, at: "/user", limit: 20_000, services, in: transaction, isStoredField: true, by: \.user)
         let trunks = try await ConfigurationStore<Trunk>(services).documents(in: transaction)
-        guard !trunks.contains(where: { $0.document.endpoint($0.id) == id }) else {
+        guard !trunks.contains(where: { $0.document.digestEndpoint == id }) else {
             throw Problem.conflict("The id \"\(id)\" is already the user name of a trunk.")
         }
     }

@@ -1,0 +1,78 @@
+import AppCore
+import Foundation
+import NIOPosix
+
+/// The transports and the global options of SIP.
+extension AsteriskFolder {
+    /// The TLS transport that connects back to the proxy of an incoming call, to hang up or refresh the session.
+    ///
+    /// It checks no certificate. Carriers name an IP address there, which their certificates lack, and Asterisk cannot
+    /// check only the chain. The incoming connection had no certificate either.
+    package static let returnTransport = "tls-return"
+    static let userAgent = "Tandem"
+
+    /// A comment that changes with the certificate or its key. A reload of the endpoints makes Asterisk read both.
+    package var certificateStamp: String {
+        [settings.sip.certificate, settings.sip.key].compactMap(\.self).map { path in
+            let file = try? FileManager.default.attributesOfItem(
+                atPath: URL(filePath: path).resolvingSymlinksInPath().path)
+            return "; \(path) \((file?[.modificationDate] as? Date)?.timeIntervalSince1970 ?? 0)\n"
+        }.joined()
+    }
+
+    func sipConfiguration() throws -> String {
+        let sip = settings.sip
+        var text = transport("udp", port: sip.port) + transport("tcp", port: sip.port)
+        if let certificate = sip.certificate, let key = sip.key {
+            // `sslv23` negotiates the version. OpenSSL 3 refuses those before TLS 1.2.
+            let files = """
+                cert_file=\(certificate)
+                priv_key_file=\(key)
+                ca_list_file=\(sip.authority ?? "/etc/ssl/certs/ca-certificates.crt")
+                method=sslv23
+
+                """
+            text += transport("tls", port: sip.tlsPort) + files + "verify_server=yes\nallow_wildcard_certs=yes\n"
+            text += transport("tls", named: Self.returnTransport, port: try unusedPort()) + files
+            // Its requests must name the main port as their contact.
+            text += "external_signaling_port=\(sip.tlsPort)\n"
+            if sip.publicAddress == nil, !["0.0.0.0", "::"].contains(sip.host) {
+                text += "external_signaling_address=\(sip.host)\n"
+            }
+        }
+        // With these timers a trunk that does not respond is given up after 8 seconds, not 32.
+        return """
+            [system]
+            type=system
+            timer_t1=125
+            timer_b=8000
+            [global]
+            type=global
+            user_agent=\(Self.userAgent)
+            endpoint_identifier_order=auth_username,ip,username
+            max_initial_qualify_time=1
+            ignore_uri_user_options=yes
+            keep_alive_interval=30
+            \(text)#include \(Include.endpoints.file)
+            """
+    }
+
+    private func transport(_ kind: String, named name: String? = nil, port: Int) -> String {
+        let sip = settings.sip
+        let host = sip.host.contains(":") ? "[\(sip.host)]" : sip.host
+        let behindNAT = sip.publicAddress.map {
+            "external_signaling_address=\($0)\nexternal_media_address=\($0)\n"
+                + ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "127.0.0.0/8"].map { "local_net=\($0)\n" }.joined()
+        }
+        return "[\(name ?? kind)]\ntype=transport\nprotocol=\(kind)\nbind=\(host):\(port)\n\(behindNAT ?? "")"
+    }
+
+    /// Each transport must listen, even if no peer connects to it. A running Asterisk keeps its earlier port.
+    private func unusedPort() throws -> Int {
+        let probe = try ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            .bind(host: settings.sip.host.contains(":") ? "::" : "0.0.0.0", port: 0).wait()
+        let port = probe.localAddress?.port ?? 0
+        try probe.close().wait()
+        return port
+    }
+}

@@ -1,0 +1,56 @@
+import Foundation
+
+/// The outcomes of Asterisk's registrations with carriers, followed from its SIP messages.
+package struct Registrations: Sendable {
+    package enum Outcome: Equatable, Sendable {
+        case accepted
+        case refused(reason: String)
+        case unanswered
+    }
+
+    private struct Account {
+        var request: SIPMessage
+        /// Nil once the request has a final response.
+        var sentAt: Date?
+        var outcome: Outcome?
+    }
+
+    /// Asterisk gives a request up after 8 seconds.
+    private static let timeout: TimeInterval = 10
+
+    /// By `user@domain` in lower case.
+    private var accounts: [String: Account] = [:]
+
+    package init() {}
+
+    package mutating func take(_ packet: SIPPacket, now: Date) {
+        let message = packet.message
+        guard message.method == "REGISTER", let to = message["to"].flatMap(SIPMessage.address) else { return }
+        let address = "\(to.user)@\(to.host ?? "")".lowercased()
+        guard let status = message.status else {
+            // A changed trunk withdraws its earlier registration while it makes the new one.
+            guard packet.isSent, message["expires"] != "0", accounts[address]?.request != message else { return }
+            accounts[address] = Account(request: message, sentAt: now, outcome: outcome(of: address, now: now))
+            return
+        }
+        guard !packet.isSent, status >= 200, let request = accounts[address]?.request,
+            request.callID == message.callID, request["cseq"] == message["cseq"]
+        else { return }
+        // Asterisk repeats the request at once, with credentials or a longer period.
+        if status == 423 || ([401, 407].contains(status) && !request.hasCredentials) { return }
+        accounts[address] = Account(
+            request: request, outcome: status < 300 ? .accepted : .refused(reason: message.reason))
+    }
+
+    /// Returns nil until an attempt has ended.
+    package func outcome(of address: String, now: Date) -> Outcome? {
+        guard let account = accounts[address.lowercased()] else { return nil }
+        return account.sentAt.map { now > $0 + Self.timeout } == true ? .unanswered : account.outcome
+    }
+
+    /// Drops the accounts that no trunk has any longer.
+    package mutating func keep(_ addresses: [String]) {
+        let kept = Set(addresses.map { $0.lowercased() })
+        accounts = accounts.filter { kept.contains($0.key) }
+    }
+}
