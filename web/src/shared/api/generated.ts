@@ -2048,6 +2048,10 @@ export type ConversationSearchResults = {
   withGaps: string[];
 };
 
+export type ConversationShare = { expiresAt: string; sharedBy: SharingUser; user: SharingUser };
+
+export type ConversationShareList = { items: ConversationShare[]; nextCursor?: string | null };
+
 export type ConversationSummaries = { botSessions: BotSession[]; summaries: SegmentSummary[] };
 
 export type ConversationTask = {
@@ -6593,6 +6597,8 @@ export type ShardReplica = {
   snapshot?: number | null;
 };
 
+export type SharingUser = { id: string; name?: string | null };
+
 export type Shift = { activities: ShiftActivity[]; agent: string; date: string; start: string };
 
 export type ShiftActivity = { code: string; minutes: number };
@@ -7025,9 +7031,9 @@ export type SystemStatus = {
   removableInstances: string[];
 };
 
-export type TabClientFrame = { type: "pong" } | { token: string; type: "token" } | { conversations: string[]; type: "watch" } | { conversation: string; type: "typing" } | { type: "push" } | { number: number; subjects: string[]; type: "refresh" } | { conversation: string; number: number; type: "read" };
+export type TabClientFrame = { type: "pong" } | { token: string; type: "token" } | { conversations: string[]; type: "watch" } | { conversation: string; type: "typing" } | { conversations: string[]; type: "follow" } | { type: "push" } | { number: number; subjects: string[]; type: "refresh" } | { conversation: string; number: number; type: "read" };
 
-export type TabServerFrame = { type: "ping" } | { type: "ready" } | { type: "reset" } | { type: "offline" } | { type: "alerts" } | { type: "teamChat" } | { type: "teamMeeting" } | { type: "phone" } | { type: "callHistory" } | { type: "voicemail" } | { type: "degraded" } | { type: "recovered" } | { event: unknown; message?: unknown; type: "event" } | { conversations: string[]; type: "watching" } | { type: "pushing" } | { number: number; subject: string; type: "state"; value?: unknown } | { items: unknown; type: "queues" } | { items?: unknown; type: "workbins" } | { conversation: string; type: "markFailed" } | {
+export type TabServerFrame = { type: "ping" } | { type: "ready" } | { type: "reset" } | { type: "offline" } | { type: "alerts" } | { type: "teamChat" } | { type: "teamMeeting" } | { type: "phone" } | { type: "callHistory" } | { type: "voicemail" } | { type: "degraded" } | { type: "recovered" } | { event: unknown; message?: unknown; type: "event" } | { conversations: string[]; type: "watching" } | { type: "pushing" } | { number: number; subject: string; type: "state"; value?: unknown } | { items: unknown; type: "queues" } | { items?: unknown; type: "workbins" } | { conversation: string; type: "markFailed" } | { conversation: string; type: "changed" } | {
   agent?: string | null;
   conversation: string;
   from: "customer" | "agent";
@@ -9150,6 +9156,7 @@ export type Routes = {
       request: { path: { id: string }; query: { number: number; returnedFrom?: string } };
       response: MailBody;
     };
+    "/conversations/{id}/shares": { request: { path: { id: string } }; response: ConversationShareList };
     "/conversations/{id}/spoken-messages": {
       request: { path: { id: string }; query?: { after?: number } };
       response: SpokenMessageList;
@@ -11192,6 +11199,7 @@ export type Routes = {
     "/conversations/{id}/customer-notes/{noteId}": { request: { path: { id: string; noteId: string } }; response: undefined };
     "/conversations/{id}/participants/{segment}": { request: { path: { id: string; segment: string } }; response: Conversation };
     "/conversations/{id}/protection": { request: { path: { id: string } }; response: undefined };
+    "/conversations/{id}/shares/{userId}": { request: { path: { id: string; userId: string } }; response: undefined };
     "/copilots/{id}": { request: { path: { id: string } }; response: undefined };
     "/customers/{id}": {
       request: {
