@@ -7191,6 +7191,7 @@ export type TelephonyPeer = {
   isLoaded: boolean;
   maximumChannels?: number | null;
   name: string;
+  problem?: string | null;
   state: "online" | "offline" | "unknown";
 };
 
@@ -7575,45 +7576,69 @@ export type TriggerRunSelection = { item?: string | null; run?: string | null; t
 
 export type Trunk = {
   addresses?: string[] | null;
+  authUsername?: string | null;
   authentication?: "digest" | "address" | null;
   callerId?: string | null;
+  callerIdFormat?: "e164" | "digits" | "national" | null;
   checksHealth?: boolean | null;
   codecs?: ("ulaw" | "alaw" | "g722")[] | null;
+  dialFormat?: "international" | "national" | null;
   enabled?: boolean | null;
+  fromDomain?: string | null;
+  fromUser?: "callerId" | "username" | null;
   host: string;
   id: string;
+  identityHeader?: "assertedIdentity" | "preferredIdentity" | "remotePartyId" | "omitted" | null;
+  keys?: "automatic" | "rfc4733" | "info" | "inband" | null;
+  marksPhoneNumbers?: boolean | null;
   maximumChannels?: number | null;
   name: string;
+  nationalPrefix?: string | null;
   numberFormat?: "automatic" | "national" | "international" | null;
   passesCallerId?: boolean | null;
   plusPrefix?: string | null;
   port?: number | null;
+  proxy?: string | null;
   registers?: boolean | null;
+  sessionTimers?: "automatic" | "always" | "off" | null;
   srtp?: boolean | null;
   transport?: "tls" | "tcp" | "udp" | null;
   username?: string | null;
+  verifiesReturnPath?: boolean | null;
 };
 
 export type TrunkInput = {
   addresses?: string[] | null;
+  authUsername?: string | null;
   authentication?: "digest" | "address" | null;
   callerId?: string | null;
+  callerIdFormat?: "e164" | "digits" | "national" | null;
   checksHealth?: boolean | null;
   codecs?: ("ulaw" | "alaw" | "g722")[] | null;
+  dialFormat?: "international" | "national" | null;
   enabled?: boolean | null;
+  fromDomain?: string | null;
+  fromUser?: "callerId" | "username" | null;
   host: string;
   id?: string | null;
+  identityHeader?: "assertedIdentity" | "preferredIdentity" | "remotePartyId" | "omitted" | null;
+  keys?: "automatic" | "rfc4733" | "info" | "inband" | null;
+  marksPhoneNumbers?: boolean | null;
   maximumChannels?: number | null;
   name: string;
+  nationalPrefix?: string | null;
   numberFormat?: "automatic" | "national" | "international" | null;
   passesCallerId?: boolean | null;
   password?: string | null;
   plusPrefix?: string | null;
   port?: number | null;
+  proxy?: string | null;
   registers?: boolean | null;
+  sessionTimers?: "automatic" | "always" | "off" | null;
   srtp?: boolean | null;
   transport?: "tls" | "tcp" | "udp" | null;
   username?: string | null;
+  verifiesReturnPath?: boolean | null;
 };
 
 export type TrunkList = { items: Trunk[]; nextCursor?: string | null };
