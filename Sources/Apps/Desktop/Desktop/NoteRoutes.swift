@@ -66,10 +66,10 @@ enum NoteRoutes {
     @Sendable private static func choices(
         _ call: Call, _ reader: ConversationReader
     ) async throws -> ItemList<MentionChoice> {
-        let query = (call.query["q"] ?? "").lowercased()
+        let query = (call.query["q"] ?? "").searchKey
         let mentions = try await colleagues(.containing(query), of: reader, call.services)
         let others = mentions.colleagues.filter { $0.id != reader.user.id }
-        func begins(_ colleague: Mentions.Colleague) -> Bool { " \(colleague.name)".lowercased().contains(" \(query)") }
+        func begins(_ colleague: Mentions.Colleague) -> Bool { " \(colleague.name)".searchKey.contains(" \(query)") }
         return ItemList(
             (others.filter(begins) + others.filter { !begins($0) }).prefix(choiceLimit).map {
                 MentionChoice(id: $0.id, name: $0.name, handle: mentions.handle(of: $0))
