@@ -125,6 +125,7 @@ package struct CardMask: Sendable {
         if neighbour == .card, finder.isCardDetails { codes += finder.bare(from: 0, after: 0, lengths: 3...4) }
         var numbers: [Finding] = []
         for card in cards {
+            if let data = MagneticStripe(text: text).data(after: card.range) { codes.append(data) }
             codes += finder.bare(
                 from: card.groups.upperBound + 1, after: card.range.upperBound, lengths: 3...card.issuer.codeLength)
             guard let last = numbers.last, last.range.overlaps(card.range) else {

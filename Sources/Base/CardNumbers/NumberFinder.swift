@@ -85,6 +85,7 @@ struct NumberFinder {
 
     private func isOtherNumber(_ window: ClosedRange<Int>, _ digits: [UInt8]) -> Bool {
         let range = text.range(of: window)
+        if MagneticStripe(text: text).data(after: range) != nil { return false }
         if isPhoneNumber(window) || isTrackingNumber(run(around: window)) { return true }
         if isAsPrinted(window), separators(in: window) != ["-"] { return false }
         if isInCode(range) || isInAddress(range) { return true }

@@ -49,6 +49,13 @@ struct CardMaskTests {
         #expect(mask.text(text.replacing("#", with: "5555 5555 5555 4444")) == masked.replacing("#", with: "•••• 4444"))
     }
 
+    @Test func `a swiped card loses its number and the data of both tracks`() {
+        let tracks = "%B4111111111111111^LIN/MAYA ^2812101 00567?;4111111111111111=28121011234567?"
+        #expect(mask.text(tracks) == "%B•••• 1111^LIN/MAYA ^•••?;•••• 1111=•••?")
+        #expect(mask.text("4111111111111111=28121011234 ok") == "•••• 1111=••• ok")
+        #expect(mask.text("B4111111111111111^2") == "B4111111111111111^2")
+    }
+
     @Test func `only an American Express card has a bare code of four digits`() {
         #expect(mask.text("378282246310005 1234") == "•••• 0005 •••")
     }
