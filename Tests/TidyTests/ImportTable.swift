@@ -174,18 +174,19 @@ enum ImportTable {
         "Channels": Row(
             13,
             feature
-                + " Alerts ConsentReplies Cryptography Desktop FlowEngine FlowRuns Hummingbird MessageStore Reporting"),
+                + " Alerts ConsentReplies Cryptography Desktop FlowEngine FlowRuns Hummingbird MessageStore Reporting"
+                + " TextAnalysis"),
         "Mail": Row(
             14,
             adapter + " Alerts CCurl Desktop FlowRuns HTMLText Logging MailAddresses MailFormat NIOCore NIOPosix"
-                + " ServerRuntime"),
+                + " ServerRuntime TextAnalysis"),
         "SMS": Row(14, adapter + " NIOCore NIOPosix PhoneNumbers"),
         "Messengers": Row(14, adapter + " Webhooks"),
         "ConsentReplies": Row(0, "Foundation"),
         "Sentiment": Row(4, ""),
         "Social": Row(15, adapter + " Alerts FlowRuns Messengers Reporting Sentiment"),
         "SocialNetworks": Row(16, adapter + " HTMLText Social"),
-        "MetaChannels": Row(16, adapter + " PhoneNumbers Social"),
+        "MetaChannels": Row(16, adapter + " PhoneNumbers Social TextAnalysis"),
         "CallControl": Row(6, "Foundation TandemSDK"),
         "Asterisk": Row(
             8, "APIClient AppCore Foundation JSONDocuments NIOCore NIOHTTP1 NIOPosix NIOWebSocket PhoneAudio TandemSDK"),

@@ -58,7 +58,7 @@ extension ConversationTurn {
     /// Wrap-up notes often begin as a summary that quotes the messages. A mail's subject is part of its first message.
     private mutating func removeQuotations(of message: PostedMessage) {
         guard message.content.text != Redaction.placeholder, let work = state.work else { return }
-        let sentences = Self.sentences(of: message.content.text)
+        let sentences = [message.content.text, Self.withoutMarkup(message.content.text)].flatMap(Self.sentences)
         func without(_ text: String) -> String {
             sentences.reduce(text) { $0.replacing($1, with: Redaction.placeholder) }
         }
@@ -73,6 +73,20 @@ extension ConversationTurn {
             return Attribute(attribute.name, isSubject || isAnswer ? Redaction.placeholder : without(attribute.value))
         }
         if attributes != work.attributes { log(.attributesSet(attributes)) }
+    }
+
+    /// A summary quotes a reply without the Markdown markers at the edges of its words.
+    private static func withoutMarkup(_ text: String) -> String {
+        let words = text.replacing("](", with: " (").replacing("**", with: "").replacing("~~", with: "~")
+            .replacing("\n", with: " \n ").split(separator: " ", omittingEmptySubsequences: false)
+        return words.map { word in
+            let isContent: (Character) -> Bool = { $0.isLetter || $0.isNumber }
+            guard let first = word.firstIndex(where: isContent), let last = word.lastIndex(where: isContent) else {
+                return String(word)
+            }
+            let isKept: (Character) -> Bool = { !"*_`[".contains($0) }
+            return String(word[..<first].filter(isKept) + word[first..<last] + word[last...].filter(isKept))
+        }.joined(separator: " ").replacing(" \n ", with: "\n")
     }
 
     private static func sentences(of text: String) -> [Substring] {

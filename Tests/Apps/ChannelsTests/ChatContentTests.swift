@@ -1,6 +1,7 @@
 import Channels
 import Primitives
 import Testing
+import TextAnalysis
 
 struct ChatContentTests {
     @Test func `markup is rewritten in each channel's notation`() {
@@ -8,6 +9,7 @@ struct ChatContentTests {
         let link = "\n- See the shop (https://a.example/s_(1))."
         #expect(ChatMarkup.plain.rewrite(text) == "Now *only* $5 (~$9~), code A**1." + link)
         #expect(ChatMarkup.whatsApp.rewrite(text) == "*Now *only* $5* (~$9~), code `A**1`." + link)
+        #expect(ChatMarkup.bare.rewrite(text) == "Now only $5 (~$9~), code A**1." + link)
         #expect(ChatMarkup.unchanged.rewrite(text) == text)
     }
 
@@ -30,7 +32,7 @@ struct ChatContentTests {
         for seed in UInt64(1)...2_000 {
             var random = SeededRandom(seed: seed)
             let text = (0..<random.next() % 30).map { _ in pieces[Int(random.next() % 13)] }.joined()
-            for markup in [ChatMarkup.plain, .whatsApp] {
+            for markup in [ChatMarkup.plain, .whatsApp, .bare] {
                 let sent = markup.rewrite(text)
                 #expect(letters(sent) == letters(text) && sent.utf8.count <= text.utf8.count, "seed \(seed)")
             }

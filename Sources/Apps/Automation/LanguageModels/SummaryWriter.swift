@@ -33,7 +33,9 @@ package struct SummaryWriter: Sendable {
         let all = messages.items.filter { $0.from == "customer" || $0.from == responder }
         let half = Self.lineLimit / 2
         let kept = (all.prefix(half) + all.dropFirst(half).suffix(half)).filter { $0.redacted != true }
-        lines = zip(kept, Masking.masked(dialogue: kept.map { ($0.from, $0.text) })).map { message, text in
+        // Only replies have markup.
+        let dialogue = kept.map { ($0.from, $0.from == "customer" ? $0.text : ChatMarkup.bare.rewrite($0.text)) }
+        lines = zip(kept, Masking.masked(dialogue: dialogue)).map { message, text in
             Summary.Line(isCustomer: message.from == "customer", text: Words.cleaned(text, limit: Self.lineLength))
         }
         self.responder = name
@@ -58,7 +60,7 @@ package struct SummaryWriter: Sendable {
                 rules: Self.rules, input: "Wrap-up codes:\n\(choices)\n\nTranscript:\n\(transcript)", tokens: 400)
         else { return Result(summary: extracted, isFromModel: false, code: nil) }
         func checked(_ field: String, limit: Int) -> String? {
-            let text = Words.cleaned(Masking.masked(reply[field]?.text ?? ""), limit: limit)
+            let text = Words.cleaned(Masking.masked(ChatMarkup.bare.rewrite(reply[field]?.text ?? "")), limit: limit)
             let isSupported = Grounding.isSupported(text, by: [transcript], share: 0.3)
             return isSupported && !Grounding.quotes(text, from: Self.rules) ? text : nil
         }

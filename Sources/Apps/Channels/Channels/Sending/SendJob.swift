@@ -3,6 +3,7 @@ import Database
 import Foundation
 import MessageStore
 import TandemSDK
+import TextAnalysis
 
 /// Sends a thread's messages in order, at least once, and reports their delivery states.
 struct SendJob: ChannelJob {
@@ -12,6 +13,8 @@ struct SendJob: ChannelJob {
     static let slots = 32
     /// A run starts no further message after this long, so that its time limit never interrupts one.
     private static let runTime = Duration.seconds(30)
+    /// A message that was read longer ago is checked for a redaction again before it leaves, as is each further part.
+    private static let readLifetime = Duration.milliseconds(100)
 
     let directory: ChannelDirectory
     private var store: OutgoingStore { OutgoingStore(database: services.database) }
@@ -56,17 +59,15 @@ struct SendJob: ChannelJob {
         var message = OutgoingMessage(
             id: pending.token, to: thread.address, threadKey: thread.key, text: pending.text ?? "", time: pending.time,
             number: pending.number)
+        var read: (posted: Message, at: ContinuousClock.Instant)?
         if let id = pending.conversation, let number = message.number {
-            guard let posted = try await context.cluster.message(number, in: id) else {
-                throw ChannelFailure.unavailable("The message cannot be read from the cluster.")
-            }
+            let posted = try await self.read(number, in: id, context)
+            read = (posted, .now)
             // An interrupted run, or one from after a restored backup, has already reported on it.
             if let delivery = posted.delivery, delivery.state != "pending" {
                 return try await finish(pending, failure: delivery.reason)
             }
-            if posted.redacted == true || posted.attachments.contains(where: { $0.redacted == true }) {
-                throw ChannelFailure.rejected("It was redacted before it was sent.")
-            }
+            try Self.refuseRedacted(posted)
             if let reason = try await LostReply.refusal(of: posted, in: id, context) {
                 throw ChannelFailure.rejected(reason)
             }
@@ -84,6 +85,13 @@ struct SendJob: ChannelJob {
                 pending.id, parts: parts.count, isPublic: message.visibility == .public, now: services.now)
             guard let progress else { return }
             guard index >= progress.sentParts else { continue }
+            if let read, let id = pending.conversation, index > 0 || .now > read.at + Self.readLifetime {
+                let current = try await self.read(read.posted.number, in: id, context)
+                try Self.refuseRedacted(current)
+                guard current.text == read.posted.text else {
+                    throw ChannelFailure.deferred("A passage of the message was redacted.")
+                }
+            }
             let externalId = try await part.send("\(message.id)-\(index)")
             try await services.database.retrying {
                 try await store.addPart(index, of: pending.id, account: context.key, externalId: externalId)
@@ -91,6 +99,18 @@ struct SendJob: ChannelJob {
         }
         try await finish(pending, failure: nil)
         try await context.health.didSucceed(.sending)
+    }
+
+    private func read(_ number: Int, in conversation: String, _ context: ChannelContext) async throws -> Message {
+        guard let posted = try await context.cluster.message(number, in: conversation) else {
+            throw ChannelFailure.unavailable("The message cannot be read from the cluster.")
+        }
+        return posted
+    }
+
+    private static func refuseRedacted(_ message: Message) throws {
+        guard message.redacted == true || message.attachments.contains(where: { $0.redacted == true }) else { return }
+        throw ChannelFailure.rejected("It was redacted before it was sent.")
     }
 
     private func admitted(

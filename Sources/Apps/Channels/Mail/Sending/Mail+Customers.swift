@@ -1,6 +1,7 @@
 import AppCore
 import Channels
 import MessageStore
+import TextAnalysis
 
 extension Mail: CustomerMailer {
     package static func canSend(from mailbox: String, _ services: Services) async throws -> Bool {

@@ -3,6 +3,7 @@ import Channels
 import JSONDocuments
 import MessageStore
 import TandemSDK
+import TextAnalysis
 
 /// A business number on the WhatsApp Cloud API.
 struct WhatsAppNumber: GraphAccount, FormattingAccount {

@@ -3,7 +3,6 @@ import botIcon from "icons/robot.svg";
 import type { ReactNode } from "react";
 import type { BotSession, SegmentSummary } from "../../api/generated";
 import { labelOf, textFields } from "../../text";
-import { withoutChatMarkup } from "../../text/chatMarkup";
 import { Badge, Icon } from "../../ui";
 import { Facts } from "../Facts";
 import { furtherParts, type PlacedSummary } from "./placement";
@@ -49,7 +48,7 @@ function BotCard({ session: { tasks, reason, ending, summary } }: { session: Bot
 function SummaryText({ text }: { text?: string | null }) {
   return text ? (
     <p className="summary-text" dir="auto">
-      {withoutChatMarkup(text)}
+      {text}
     </p>
   ) : null;
 }

@@ -5,7 +5,6 @@ import { errorMessage } from "../../../../shared/api";
 import type { SegmentSummary } from "../../../../shared/api/generated";
 import { furtherParts, summaryOrigin } from "../../../../shared/conversation";
 import { useStore } from "../../../../shared/state";
-import { withoutChatMarkup } from "../../../../shared/text/chatMarkup";
 import { Banner, Button, Field, Spinner, TextArea } from "../../../../shared/ui";
 import type { Work } from "../model/work";
 import { useDesktop } from "../state/context";
@@ -99,7 +98,7 @@ function SummaryFields({ work, summary, onCopy }: EditorProps & { summary: Segme
         </>
       ) : (
         <p className="summary-editor-text" dir="auto">
-          {withoutChatMarkup(asNotes(texts))}
+          {asNotes(texts)}
         </p>
       )}
       {unsaved?.error !== undefined && (

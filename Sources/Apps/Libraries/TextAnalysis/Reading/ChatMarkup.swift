@@ -5,6 +5,8 @@ package enum ChatMarkup: Sendable {
     case unchanged
     case plain
     case whatsApp
+    /// Also without stars and underscores, for summaries.
+    case bare
 
     private typealias Text = ArraySlice<Unicode.Scalar>
 
@@ -14,10 +16,6 @@ package enum ChatMarkup: Sendable {
     private static let openers = Set("([{\"'“‘„«¿¡、。，：（「".unicodeScalars)
     private static let closers = Set(")]}\"'”’“».,;:!?…、。，：！？）」".unicodeScalars)
     private static let addressEnds = Set("、。，：；！？（）「」『』【】《》".unicodeScalars)
-
-    init(for account: any ChannelAccount) {
-        self = (account as? any FormattingAccount)?.markup ?? (account.mediaType == "email" ? .unchanged : .plain)
-    }
 
     /// Returns the text in this channel's notation. It is never longer than the original.
     package func rewrite(_ text: String) -> String {
@@ -29,7 +27,7 @@ package enum ChatMarkup: Sendable {
     private func replacement(of marker: String) -> String {
         switch (marker, self) {
         case ("**", .whatsApp): "*"
-        case ("**", _), ("`", .plain): ""
+        case ("**", _), ("`", .plain), ("`", .bare), ("*", .bare), ("_", .bare): ""
         // Without any marker, a crossed-out price would read as valid.
         case ("~~", _): "~"
         default: marker
@@ -97,9 +95,4 @@ package enum ChatMarkup: Sendable {
     }
 
     private static func string(_ text: Text) -> String { String(String.UnicodeScalarView(text)) }
-}
-
-/// An account whose channel has its own notation for formatting.
-package protocol FormattingAccount: ChannelAccount {
-    var markup: ChatMarkup { get }
 }
