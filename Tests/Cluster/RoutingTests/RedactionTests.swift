@@ -60,6 +60,41 @@ import Testing
         #expect(stored[2].attachments.map(\.isRedacted) == [false, true])
     }
 
+    @Test mutating func `the text goes without the files, whatever spans it had`() {
+        begin(.text(2), key: 2)
+        begin(.span(2, start: 0, length: 3), key: 3)
+        finish()
+        #expect(stored[1].text == Redaction.placeholder && stored[1].attachments == [photo, photo])
+    }
+
+    @Test mutating func `the end of the copy replaces cached views, and leaves the other replies`() throws {
+        let old = give(.view).reply
+        begin(.message(1), key: 2)
+        var soft = ConversationState.freshSoft()
+        var context = DecisionContext(now: .zero, random: SeededRandom(seed: 1), shardCount: 1)
+        let last = ConversationCommand.redact(.copy([], progress: progress, isLast: true))
+        #expect(bench.state.decide(last, soft: &soft, in: &context).erasesCachedReplies)
+        finish()
+        let revise = try #require(bench.state.replyRevision)
+        #expect(revise(old) != old && revise(old) == give(.view).reply)
+        #expect(revise(.posted(1, at: .zero)) == .posted(1, at: .zero))
+    }
+
+    @Test(arguments: [
+        ("> My password\n> is hunter2.\nIt was old.", ["My password\n> is hunter2"]),
+        ("> Hello\nHi\n> My password\nNo", ["Hello", "My password"]),
+        ("Fwd: Hello! My password is hunter2", ["Hello! My password is hunter2"]),
+        ("My password is new.\n> Something else", []),
+    ])
+    func `a later message loses its marked quotations and whole repetitions`(text: String, hidden: [String]) {
+        let message = PostedMessage(2, at: .zero, MessageContent(from: .customer, text))
+        let found: [String] = Quotations(of: "Hello. My password is hunter2.").spans(in: message).compactMap {
+            guard case .span(2, let start, let length) = $0 else { return nil }
+            return String(text.dropFirst(Int(start)).prefix(Int(length)))
+        }
+        #expect(found == hidden)
+    }
+
     @Test mutating func `no message is lost or doubled by posts, repetitions or a second redaction during the copy`() {
         begin(.message(1), key: 2)
         let stale = progress

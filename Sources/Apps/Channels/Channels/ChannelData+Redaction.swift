@@ -4,32 +4,23 @@ import MessageStore
 import TandemSDK
 
 extension ChannelData {
-    /// A mail's original has its text and all its files, so any redaction deletes it.
     func redact(_ redactions: [Redaction], of conversation: String, in transaction: Transaction) async throws {
-        let numbers = redactions.compactMap(\.message)
-        guard !numbers.isEmpty else { return }
-        let isRedacted = try await ChannelConversation.isIncoming(numbers, in: conversation, transaction)
+        guard !redactions.textNumbers.isEmpty else { return }
         let hasLostText = try await ChannelConversation.isIncoming(
             redactions.textNumbers, in: conversation, transaction)
-        let originals: [String] = try await transaction.query(
-            "SELECT details->>'original' AS file FROM channel_incoming WHERE \(sql: isRedacted) AND details ? 'original'"
-        ).map { try $0.get("file") }
-        try await Attachments(services).remove(originals, from: conversation, in: transaction)
-        try await transaction.query(
-            """
-            UPDATE channel_incoming SET details = details - ARRAY['original', 'hasHtml', 'hasQuoted']
-            WHERE \(sql: isRedacted)
-            """)
+        let hasNoText = try await ChannelConversation.isIncoming(
+            redactions.wholeTextNumbers, in: conversation, transaction)
+        try await transaction.query("UPDATE channel_incoming SET details = details - 'subject' WHERE \(sql: hasNoText)")
         try await transaction.query(
             """
             WITH changed AS (
-                UPDATE channel_incoming SET details = details - ARRAY['subject', 'payload'], unreadable_content = NULL
+                UPDATE channel_incoming SET details = details - 'payload', unreadable_content = NULL
                 WHERE \(sql: hasLostText) RETURNING id)
             UPDATE consent_reviews SET text = NULL FROM changed WHERE incoming = changed.id
             """)
         try await transaction.query(
             """
-            UPDATE channel_replies SET options = (options - 'template') #- '{mail,html}' #- '{mail,subject}'
+            UPDATE channel_replies SET options = (options - 'template') #- '{mail,html}'
             WHERE conversation = \(conversation) AND number = ANY(\(redactions.textNumbers.map { "\($0)" })::bigint[])
             """)
     }

@@ -102,8 +102,12 @@ package struct ChannelContext: Sendable {
         try await ChannelThread.read(threadID(threadKey), in: services.database)?.conversation
     }
 
+    package static func storedName(_ name: String) -> String {
+        FileType.safeName(name).nonBlank.map { String($0.unicodeScalars.suffix(200)) } ?? "file"
+    }
+
     package func store(_ content: [UInt8], name: String, contentType: String) async throws -> StoredFile {
-        let name = FileType.safeName(name).nonBlank.map { String($0.unicodeScalars.suffix(200)) } ?? "file"
+        let name = Self.storedName(name)
         return try await Attachments(services).store(
             content, name: name, type: FileType.contentType(ofReceived: content, name: name, declared: contentType),
             owner: "channel:\(key)", lifetime: Self.fileLifetime)

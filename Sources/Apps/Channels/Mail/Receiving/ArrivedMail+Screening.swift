@@ -73,7 +73,7 @@ extension ArrivedMail {
         return mail
     }
 
-    private init(_ mail: ArrivedMail, replacedBy bytes: [UInt8]) async throws {
+    init(_ mail: ArrivedMail, replacedBy bytes: [UInt8]) async throws {
         self = mail
         original = bytes
         parsed = try await ParsedMail.read(bytes)

@@ -81,11 +81,11 @@ extension ParsedMail {
     private static let logoSize = 20 << 10
 
     /// The parts that become the attachments of the mail's message.
-    var listedFiles: ArraySlice<MailAttachment> {
-        attachments.filter { part in
-            let isLogo = part.isInline && part.contentType.hasPrefix("image/") && part.encodedSize < Self.logoSize
-            return !isLogo || newText.isEmpty
-        }.prefix(ArrivedMail.fileLimit)
+    var listedFiles: ArraySlice<MailAttachment> { attachments.filter(isListed).prefix(ArrivedMail.fileLimit) }
+
+    func isListed(_ part: MailAttachment) -> Bool {
+        let isLogo = part.isInline && part.contentType.hasPrefix("image/") && part.encodedSize < Self.logoSize
+        return !isLogo || newText.isEmpty
     }
 
     /// Reads only the senders of a mail that may crash the parser, which gets nothing but their plain addresses.

@@ -33,7 +33,8 @@ struct MailIntake: Sendable {
         let context = ChannelContext(mailbox, id: id, services)
         guard try await !context.hasReceived(arrived.key) else { return }
         let thread = try await context.threadKey(referredToBy: arrived.parsed.references.reversed())
-        let mail = try await arrived.masked(services, after: arrived.cardTrail { context }).scanned(services)
+        var mail = try await arrived.masked(services, after: arrived.cardTrail { context }).scanned(services)
+        if let thread { mail = try await MailRedaction.cleaned(mail, inThread: thread, context) }
         var message = mail.message(to: mailbox)
         message.answeredChat = try ChatMailID.chat(among: mail.parsed.references, from: message.from, services)
         message.isScanned = VirusScanner(services) != nil

@@ -30,20 +30,19 @@ struct MailReplyData: PersonalData {
             "conversation = \(conversation) AND number = ANY(\(numbers.map { "\($0)" })::bigint[])"
         }
         let texts = redactions.textNumbers
+        let files = redactions.filter { $0.only == nil }.compactMap(\.message)
         try await transaction.query(
             """
-            UPDATE mail_reviews SET files = '[]',
+            UPDATE mail_reviews SET files = CASE WHEN \(sql: isAmong(files)) THEN '[]' ELSE files END,
                 text = CASE WHEN \(sql: isAmong(texts)) THEN \(Redaction.placeholder) ELSE text END
             FROM mail_outgoing
             WHERE mail_outgoing.id = mail_reviews.id AND \(sql: isAmong(redactions.compactMap(\.message)))
             """)
-        // An answer repeats the subject of its mail.
-        try await transaction.query(
-            """
-            UPDATE mail_outgoing SET mail = jsonb_set(mail, '{heading,subject}', to_jsonb(\(Redaction.placeholder)::text))
-            WHERE (\(sql: isAmong(texts)))
-                OR (conversation = \(conversation) AND mail->>'inReplyTo' = ANY(\(texts.map { "\($0)" })))
-            """)
+        try await MailRedaction(redactions, of: conversation, services).apply(in: transaction)
+    }
+
+    func willRestore(file: String, content: [UInt8]) async throws {
+        try await MailRedaction.willRestore(file: file, content: content, services)
     }
 
     func export(_ conversations: [String], limit: Int) -> KeyValuePairs<String, SQL> {

@@ -36,16 +36,17 @@ struct MailSender: Sendable {
     func parts(of message: OutgoingMessage) async throws -> [OutgoingPart] {
         if let notice = message.notice { return [try await part(of: notice, message)] }
         guard mailbox.smtp != nil, let conversation = message.conversation else { throw Self.noServer }
-        let target = try await target(of: message, in: conversation)
+        var target = try await target(of: message, in: conversation)
         guard let number = message.number else {
             try await requirePictures(of: message)
             try await requireConsent(of: heading(of: message, answering: target, in: conversation))
             return []
         }
+        target = try await MailRedaction.catchUp(on: conversation, answering: target, services)
         let mail = try await record(message, answering: target, as: number, in: conversation)
         try await ReviewQueue(services: services).requireRelease(of: message.id)
         try await requireConsent(of: mail.heading)
-        return [OutgoingPart { _ in try await send(message, mail, answering: target, in: conversation) }]
+        return [OutgoingPart { [target] _ in try await send(message, mail, answering: target, in: conversation) }]
     }
 
     /// Returns the recipients and subject that an action has unless the agent changes them.

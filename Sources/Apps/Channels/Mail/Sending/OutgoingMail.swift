@@ -38,7 +38,7 @@ struct OutgoingMail: APIModel {
 
     /// Returns a conversation's newest mails below a message number, oldest first.
     static func list(
-        in conversation: String, before number: Int = .max, limit: Int, _ database: Database
+        in conversation: String, before number: Int = .max, limit: Int, _ database: some SQLExecutor
     ) async throws -> [OutgoingMail] {
         try await database.query(
             """

@@ -2,8 +2,8 @@ import Foundation
 
 /// Separates the history at the end of a reply. A quote that is followed by an answer stays, and so does a forward.
 enum QuotedHistory {
-    private static let forwardPrefixes = ["fw:", "fwd:", "wg:", "tr:", "rv:", "enc:", "i:", "doorst:", "vb:", "转发"]
-    private static let replyPrefixes = ["re:", "re :", "aw:", "sv:", "antw:", "r:", "res:", "odp:", "回复", "答复"]
+    static let forwardPrefixes = ["fw:", "fwd:", "wg:", "tr:", "rv:", "enc:", "i:", "doorst:", "vb:", "转发"]
+    static let replyPrefixes = ["re:", "re :", "aw:", "sv:", "antw:", "r:", "res:", "odp:", "回复", "答复"]
     private static let forwardMarks = [
         "forwarded message", "weitergeleitete", "message transféré", "mensaje reenviado",
     ]
@@ -17,11 +17,18 @@ enum QuotedHistory {
     ]
     /// The most lines of a copied header, and of a signature below the quote.
     private static let blockLimit = 12
+    private static let attributionLimit = 200
 
     /// Returns nil if there is no history, or nothing but history.
     static func split(_ text: String, subject: String, hasParent: Bool) -> (new: String, quoted: String)? {
-        let subject = subject.lowercased()
         let lines = text.lines
+        guard let history = range(in: lines, subject: subject, hasParent: hasParent) else { return nil }
+        let new = lines[..<history.lowerBound] + lines[history.upperBound...]
+        return (new.joined(separator: "\n").trimmed, lines[history].joined(separator: "\n").trimmed)
+    }
+
+    static func range(in lines: [String], subject: String, hasParent: Bool) -> Range<Int>? {
+        let subject = subject.lowercased()
         guard !forwardPrefixes.contains(where: subject.hasPrefix) else { return nil }
         let isReply = hasParent || replyPrefixes.contains(where: subject.hasPrefix)
         guard let history = (isReply ? copiedMessage(in: lines) : nil) ?? finalQuote(in: lines, isReply: isReply) else {
@@ -31,19 +38,34 @@ enum QuotedHistory {
         guard !lines[..<history.lowerBound].joined().trimmed.isEmpty,
             !forwardMarks.contains(where: { opening.contains($0) })
         else { return nil }
-        let new = lines[..<history.lowerBound] + lines[history.upperBound...]
-        return (new.joined(separator: "\n").trimmed, lines[history].joined(separator: "\n").trimmed)
+        return history
+    }
+
+    /// Whether a line only introduces a quote, by naming its writer.
+    static func isAttribution(at index: Int, in lines: [String]) -> Bool {
+        func depth(_ line: String) -> Int { line.prefix { "> ".contains($0) }.count { $0 == ">" } }
+        let line = lines[index].drop { "> ".contains($0) }.trimmed
+        guard line.count < attributionLimit else { return false }
+        if senderLabels.contains(label(of: line)) {
+            return lines[index...].prefix(blockLimit).contains {
+                subjectLabels.contains(label(of: String($0.drop { "> ".contains($0) })))
+            }
+        }
+        let next = lines[(index + 1)...].prefix(3).first { $0.contains(where: \.isLetter) }
+        return line.hasSuffix(":") && writingVerbs.contains { line.contains($0) }
+            && next.map(depth) ?? 0 > depth(lines[index])
+    }
+
+    private static func label(of line: String) -> String {
+        guard let colon = line.prefix(14).firstIndex(where: { $0 == ":" || $0 == "：" }) else { return "" }
+        return line[..<colon].filter { $0 != "*" }.trimmed.lowercased()
     }
 
     /// Finds history as Outlook writes it: a copied header, and the text without marks.
     private static func copiedMessage(in lines: [String]) -> Range<Int>? {
-        func label(_ line: String) -> String {
-            guard let colon = line.prefix(14).firstIndex(where: { $0 == ":" || $0 == "：" }) else { return "" }
-            return line[..<colon].filter { $0 != "*" }.trimmed.lowercased()
-        }
         let start = lines.indices.first { index in
-            senderLabels.contains(label(lines[index]))
-                && lines[index...].prefix(blockLimit).contains { subjectLabels.contains(label($0)) }
+            senderLabels.contains(label(of: lines[index]))
+                && lines[index...].prefix(blockLimit).contains { subjectLabels.contains(label(of: $0)) }
         }
         guard let start, let before = lines[..<start].lastIndex(where: { !$0.isEmpty }) else { return nil }
         let hasRule = lines[before].hasPrefix("---") || lines[before].hasPrefix("___")
@@ -64,6 +86,6 @@ enum QuotedHistory {
         let first = isWrapped && lines[last - 1].contains(where: \.isNumber) ? last - 1 : last
         let attribution = lines[first...last].joined()
         let hasVerb = writingVerbs.contains { attribution.contains($0) }
-        return attribution.count < 200 && (hasVerb || attribution.hasSuffix(">:")) ? first..<end : nil
+        return attribution.count < attributionLimit && (hasVerb || attribution.hasSuffix(">:")) ? first..<end : nil
     }
 }

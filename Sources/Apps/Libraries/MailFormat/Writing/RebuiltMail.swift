@@ -13,10 +13,10 @@ package struct RebuiltMail {
     private static let nameLimit = 200
 
     private let original: [UInt8]
-    private let parsed: ParsedMail
-    private var subject: String
-    private var text: String
-    private var html: String?
+    let parsed: ParsedMail
+    var subject: String
+    var text: String
+    var html: String?
     /// The contents that replace those of attachments, by position. Nil removes the attachment.
     private var replacements: [Int: [UInt8]?] = [:]
     /// The attachments' names.
@@ -72,7 +72,7 @@ package struct RebuiltMail {
         var files: [(isInline: Bool, bytes: [UInt8])] = []
         for (index, part) in parsed.attachments.enumerated() {
             guard let content = replacements[index] ?? part.content() else { continue }
-            files.append((part.isInline, Self.file(part, named: names[index], content)))
+            files.append((part.isInline && html != nil, Self.file(part, named: names[index], content)))
         }
         if let html {
             let page = Self.leaf("text/html; charset=utf-8", Array(html.utf8))

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { api } from "../../api";
 import { FieldGroup, FormDialog, toast } from "../../ui";
-import type { RedactionTarget } from "./target";
+import { isRedactedText, type RedactionTarget } from "./target";
 import { t } from "./texts";
 import "./RedactDialog.css";
 
@@ -10,16 +10,23 @@ interface RedactDialogProps extends RedactionTarget {
   onClose: () => void;
 }
 
-/** Confirms the redaction of a note, a message, or one of its files. */
+/** Confirms the redaction of a note, a message, or only its text or one of its files. */
 export function RedactDialog({ conversation, message, note, isSpoken, onDone, onClose }: RedactDialogProps) {
-  const [file, setFile] = useState<number>();
+  // A number is the position of a file.
+  const [part, setPart] = useState<"whole" | "text" | number>("whole");
   const text = (message ?? note)?.text;
   const files = (message?.attachments ?? []).flatMap(({ name, redacted }, index) =>
-    redacted ? [] : [{ index, label: t("onlyFile", { name }) }],
+    redacted ? [] : [{ value: index, label: t("onlyFile", { name }) }],
   );
+  const parts = [
+    { value: "whole" as const, label: t("wholeWithFiles") },
+    ...(text && !isRedactedText(text) ? [{ value: "text" as const, label: t("onlyText") }] : []),
+    ...files,
+  ];
   const redact = async () => {
     const record = note ? `note/${note.id}` : isSpoken ? `spoken/${message?.number}` : undefined;
-    const body = record ? { record } : { message: message?.number, file };
+    const only = part === "text" ? { only: part } : part === "whole" ? {} : { file: part };
+    const body = record ? { record } : { message: message?.number, ...only };
     await api.post("/conversations/{id}/redactions", { path: { id: conversation }, body });
     toast(t("done"));
     onDone?.();
@@ -42,9 +49,9 @@ export function RedactDialog({ conversation, message, note, isSpoken, onDone, on
           )}
           {files.length > 0 && (
             <FieldGroup label={t("part")}>
-              {[{ index: undefined, label: t("wholeWithFiles") }, ...files].map(({ index, label }) => (
-                <label key={index ?? "whole"} className="redaction-part">
-                  <input type="radio" name="part" checked={index === file} onChange={() => setFile(index)} />
+              {parts.map(({ value, label }) => (
+                <label key={value} className="redaction-part">
+                  <input type="radio" name="part" checked={value === part} onChange={() => setPart(value)} />
                   <span className="truncate">{label}</span>
                 </label>
               ))}

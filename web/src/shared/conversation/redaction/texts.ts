@@ -7,6 +7,7 @@ export const t = defineTexts({
   warning: "It is removed for everybody and for good, also from search and summaries. The audit log records this.",
   part: "What to remove",
   wholeWithFiles: "The whole message, with its files",
+  onlyText: "Only the text",
   onlyFile: "Only the file {name}",
   confirm: "Redact",
   done: "Redacted",
