@@ -35,9 +35,16 @@ struct VisitorThread: Sendable {
     }
 
     func send(_ message: NewWidgetMessage, from visitor: Visitor) async throws -> MessageID {
+        let attachments = try await Attachments(services).attachments(message.files, of: visitor.session.fileOwner)
+        return try await send(message, with: attachments, from: visitor)
+    }
+
+    /// - Parameter attachments: those of the message's files, which the caller has checked.
+    func send(
+        _ message: NewWidgetMessage, with attachments: [Attachment], from visitor: Visitor
+    ) async throws -> MessageID {
         let session = visitor.session
         let files = Attachments(services)
-        let attachments = try await files.attachments(message.files, of: session.fileOwner)
         let offering = try message.choice.map { try MessageID($0.message, in: session.conversations) }
         let deployment = visitor.deployment
         var concernsFlow = deployment.flow != nil || session.details.visit != nil

@@ -76,6 +76,7 @@ package enum WebChat: ServiceLineSource, TimelineSource {
         declarations.provide((any RollbackRepair.Type).self, by: Self.self)
         declarations.provide((any ServiceLineSource.Type).self, by: Self.self)
         declarations.provide((any TimelineSource.Type).self, by: Self.self)
+        declarations.provide((any ChatContinuation.Type).self, by: MailedAnswers.self)
     }
 
     package static func timeline(of conversation: String, in transaction: Transaction) async throws -> [TimelineEntry] {
