@@ -21,6 +21,7 @@ def test_a_summary_and_a_transcript_say_that_messages_are_lost(stack, centre, as
 
     summary = chat.propose()["summary"]["text"]
     assert RETURNS in summary and summary.endswith("Some messages are lost, so this summary may be incomplete.")
+    chat.wrap_up(assisted.codes["Refund"])
     first = quality.detail(quality.analysed(chat.id))["lines"][0]
     assert (first["speaker"], first["text"]) == ("system", "Some messages are lost, so this transcript is incomplete.")
 
