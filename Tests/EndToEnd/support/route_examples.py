@@ -29,7 +29,7 @@ MAIL_ROUTES = re.compile(
     r"/(mail-reviews|filtered-mail)/\{id\}|/conversations/.*/(mail-defaults|mail-recipients|sent-mail|\{fileId\}/mail)"
 )
 # These need a call. The tests in the folders `voice` and `colleagues` call them, also as other users.
-CALL_ROUTES = re.compile(r"/phone/(calls|connections|recordings/)|/conversations/\{id\}/recordings/")
+CALL_ROUTES = re.compile(r"/phone/(calls|connections|recordings/)|/conversations/\{id\}/recordings/|/telephony/test-")
 # These need a reply to a campaign. `outbound/test_notification_replies.py` calls them, also as other users.
 CAMPAIGN_ROUTES = re.compile(r"/conversations/\{id\}/campaign")
 # These are about a chat that has ended in a queue with a copilot.
@@ -381,6 +381,7 @@ class Examples:
             "/session/embed-token": {"desktop": self.embedded},
             "/session/password": {"currentPassword": PASSWORD, "newPassword": PASSWORD},
             "/telephony/dial-test": {"number": "1001"},
+            "/telephony/test-calls": {"trunk": "example", "number": "+442079460100"},
             "/trigger-previews": {"item": self.trigger_run["item"], "event": "created"},
             "/trigger-runs/discard": {"run": self.trigger_run["id"]},
             "/trigger-runs/redeliver": {"run": self.trigger_run["id"]},

@@ -72,6 +72,7 @@ package enum Calls: Feature, TimelineSource {
         let relay = PhoneRelay(services: services, local: exchange)
         installedRelay.withLock { $0 = relay }
         registry.routes += PhoneRoutes(relay: relay).routes + CallLogRoutes.routes + CallDetailRoutes.routes
+        registry.routes += TestCalls.routes(relay)
         CallDetails.registerReport()
         if services.settings.servesDemo { registry.routes += DemoCallRoutes(relay: relay).routes }
         guard let exchange else { return }

@@ -28,7 +28,7 @@ package enum PhoneSetup: Feature {
         registry.add(ConfigurationStore<OutboundRoute>(services))
         registry.add(ConfigurationStore<VoiceQueue>(services))
         let audio = PromptAudio(services)
-        registry.routes += audio.routes + [DialPlans.testRoute(services)]
+        registry.routes += audio.routes + [DialPlans.testRoute(services), TrunkPreset.route]
         registry.jobs += [audio.discardJob, UserRelease(services: services).job]
     }
 }

@@ -16,6 +16,8 @@ enum PhoneRequest: Codable, Sendable {
     /// Without `pauses`, it only reads.
     case recording(conversation: String, pauses: Bool?, byAgent: Bool)
     case health, activity
+    case startTestCall(NewTestCall)
+    case testCall(id: String)
     case demoCall(number: String, sdp: String)
     /// Without a command, it only checks that the call is in progress.
     case demoCommand(connection: String, CallCommand?)

@@ -126,6 +126,7 @@ extension Exchange {
     }
 
     private func handle(_ event: ARIEvent) async throws {
+        testCalls.running?.take(event)
         switch event {
         case .applicationReplaced: throw Replaced()
         case .entered(let channel, let arguments) where arguments.first == "inbound":
@@ -181,6 +182,11 @@ extension Exchange {
         }
         // Asterisk accepts an endpoint's calls on any transport.
         guard transport != .tls || arguments[2] == "1" else { throw Refusal.forbidden }
+        if caller.trunk != nil,
+            testCalls.running?.claim(channel.id, from: caller.number, to: plan.normalized(dialled)) == true
+        {
+            return
+        }
         let destination = await permittedDestination(of: dialled, from: divisions, in: plan)
         guard let stored = StoredCall(from: caller, to: destination, in: plan, now: services.now) else {
             throw divisions == nil ? Refusal.unassigned : .forbidden

@@ -16,7 +16,9 @@ extension Exchange {
         switch request {
         case .health: return try await health()
         case .phone(let user): return await phone(of: user)
+        case .testCall(let id): return try testCalls.report(id, now: services.now)
         case _ where !isConnected: throw Problem.unavailable("The phone system is down.")
+        case .startTestCall(let request): return try await testCalls.start(request, in: self)
         case .activity: return try await activity()
         case .connect(let user, let offer):
             let (channel, answer) = try await browsers.connect(offer, for: user)

@@ -8,9 +8,11 @@ extension Exchange {
         repeat {
             do {
                 try await SIPCapture.follow(port: folder.settings.ariPort) { capture in
-                    guard capture.contains(" REGISTER\r\n"),
+                    let test = testCalls.running
+                    guard test != nil || capture.contains(" REGISTER\r\n"),
                         let packet = capture.packet(ofAsteriskAt: folder.settings.sip.host)
                     else { return }
+                    test?.take(packet)
                     // Asterisk's timers do not follow the test clock.
                     registrations.withLock { $0.take(packet, now: Date()) }
                 }

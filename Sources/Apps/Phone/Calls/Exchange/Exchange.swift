@@ -47,6 +47,7 @@ final class Exchange: Sendable {
     let dueTasks = Mutex<Set<PeriodicTask>>([])
     let offlineTrunks = Mutex<Set<String>>([])
     let registrations = Mutex(Registrations())
+    let testCalls = TestCalls()
     /// The endpoints of the last finished reload. During a reload, Asterisk lists a new one but still refuses its peer.
     let loadedEndpoints = Mutex<Set<String>>([])
     private let source = Mutex<(any CallSource)?>(nil)
