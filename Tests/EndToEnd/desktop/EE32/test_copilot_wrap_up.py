@@ -106,6 +106,7 @@ def test_EE32_check_8_the_wrap_up_works_while_the_model_is_down(assisted, model,
     chat.end()
     desktop = assisted.desktop(people, chat)
 
+    desktop.edit_summary()
     expect(desktop.reason).to_have_value(REQUEST)
     expect(desktop.wrap_up_form).to_contain_text("Quoted sentences")
     desktop.wrap_up("Delivery", "Sent again.")
