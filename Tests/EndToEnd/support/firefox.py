@@ -9,23 +9,51 @@ from websockets.sync.client import connect
 
 from support.ports import reserve_port
 from support.processes import Child, temporary_folder
+from support.stack import START_SECONDS
 from support.waiting import TIMEOUT_SECONDS, until
 
-# Without name resolution and a proxy, the browser's own services reach no host.
-PREFERENCES = {"network.dns.disabled": True, "network.proxy.type": 0, "ui.prefersReducedMotion": 1}
+PREFERENCES = {
+    # Without name resolution and a proxy, the browser's own services reach no host.
+    "network.dns.disabled": True,
+    "network.proxy.type": 0,
+    # Drawing in software and spare processes are costly on a busy machine.
+    "ui.prefersReducedMotion": 1,
+    "ui.caretBlinkTime": 0,
+    "layout.frame_rate": 15,
+    "dom.ipc.processPrelaunch.enabled": False,
+    "browser.newtab.preload": False,
+}
 KEYS = {"Enter": "\ue007", "Control": "\ue009", "Alt": "\ue00a", "Escape": "\ue00c", "\n": "\ue007"}
 ROOTS = "() => [document.body, ...(document.querySelector('tandem-chat')?.shadowRoot?.children ?? [])]"
 SELECT = f"""(selector, text) => ({ROOTS})()
     .flatMap((root) => [...root.querySelectorAll(selector)])
     .filter((each) => each.checkVisibility() && each.textContent.includes(text))"""
-CLICKABLE_POINT = """(element) => {
+# Computing the role and name of every element takes seconds, so Firefox gets only those that have the text.
+CANDIDATES = f"""(name) => ({SELECT})("button, input, textarea, [role]", "")
+    .filter((each) => [each, ...(each.labels ?? [])].some((by) => (by.ariaLabel ?? by.textContent).includes(name)))
+    .filter((each, _, all) => !all.some((other) => other !== each && each.contains(other)))"""
+# An element can move or be replaced during a click. Then the click does not count, and reaches no other element.
+PREPARE_CLICK = """(element) => {
     element.scrollIntoView({ block: "nearest" });
     const { left, top, width, height } = element.getBoundingClientRect();
     const [x, y] = [Math.round(left + width / 2), Math.round(top + height / 2)];
-    const isHit = element.contains(element.getRootNode().elementFromPoint?.(x, y));
-    window.wasHit = false;
-    element.addEventListener("pointerdown", () => { window.wasHit = true; }, { once: true });
-    return isHit && !element.matches(":disabled, [aria-disabled=true]") ? `[${x}, ${y}]` : "null";
+    const isOnTop = element.contains(element.getRootNode().elementFromPoint?.(x, y));
+    if (!isOnTop || element.matches(":disabled, [aria-disabled=true]")) return "null";
+    const attempt = new AbortController();
+    const check = (event) => {
+        if (!event.composedPath().includes(element)) {
+            event.preventDefault();
+            event.stopImmediatePropagation();
+        } else if (event.type === "click") attempt.abort("clicked");
+    };
+    for (const type of ["pointerdown", "mousedown", "pointerup", "mouseup", "click"])
+        window.addEventListener(type, check, { capture: true, signal: attempt.signal });
+    window.clickAttempt = attempt;
+    return `[${x}, ${y}]`;
+}"""
+FINISH_CLICK = """() => {
+    window.clickAttempt.abort();
+    return window.clickAttempt.signal.reason === "clicked";
 }"""
 
 
@@ -46,15 +74,15 @@ class Firefox(contextlib.ExitStack):
             until(lambda: child.check_running() or "BiDi listening" in child.log.read_text(), "Firefox to start")
             address = f"ws://127.0.0.1:{port}/session"
             self._socket = resources.enter_context(connect(address, proxy=None, max_size=None, ping_interval=None))
-            self.send("session.new", capabilities={})
+            self.send("session.new", START_SECONDS, capabilities={})
             self.send("session.subscribe", events=["log.entryAdded"])
             self.push(resources.pop_all())
         return self
 
-    def send(self, method, **params):
+    def send(self, method, seconds=TIMEOUT_SECONDS, **params):
         number = next(self._numbers)
         self._socket.send(json.dumps({"id": number, "method": method, "params": params}))
-        while (frame := json.loads(self._socket.recv(TIMEOUT_SECONDS))).get("id") != number:
+        while (frame := json.loads(self._socket.recv(seconds))).get("id") != number:
             if frame["params"].get("type") == "javascript" and frame["params"]["level"] == "error":
                 self.errors.append(frame["params"]["text"])
         if frame["type"] == "error":
@@ -81,8 +109,8 @@ class FirefoxScreen:
     def press(self, role, name):
         def find():
             locator = {"type": "accessibility", "value": {"role": role, "name": name}}
-            roots = [{"sharedId": root["sharedId"]} for root in self._call(ROOTS)]
-            return self._send("browsingContext.locateNodes", locator=locator, startNodes=roots)["nodes"]
+            nodes = [{"sharedId": node["sharedId"]} for node in self._call(CANDIDATES, name)]
+            return nodes and self._send("browsingContext.locateNodes", locator=locator, startNodes=nodes)["nodes"]
 
         self._click(find, f"the {role} {name}")
 
@@ -106,14 +134,13 @@ class FirefoxScreen:
         until(lambda: not self._call(SELECT, selector, text), f"the end of {selector} with {text!r}")
 
     def _click(self, find, what):
-        # The page can replace or move an element between two commands.
         def attempt():
             with contextlib.suppress(CommandError):
                 for node in find():
-                    if point := json.loads(self._call(CLICKABLE_POINT, node)):
+                    if point := json.loads(self._call(PREPARE_CLICK, node)):
                         press = [{"type": kind, "button": 0} for kind in ("pointerDown", "pointerUp")]
                         self._perform("pointer", [{"type": "pointerMove", "x": point[0], "y": point[1]}, *press])
-                        return self._call("() => window.wasHit")
+                        return self._call(FINISH_CLICK)
             return False
 
         until(attempt, what)

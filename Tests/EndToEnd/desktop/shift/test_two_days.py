@@ -1,24 +1,37 @@
 """Two agents serve a returning customer over two days, on laptops with a slow network."""
 
 import contextlib
+from datetime import datetime
+
+import pytest
 
 from support.browser import LAPTOP
+from support.calls import require_asterisk
 from support.firefox import Firefox, FirefoxScreen
-from support.fixtures import own_stack
 from support.history import Regular
 from support.phone_page import PhonePage, browser_that_plays
 from support.providers.mail import Mail, text_of
 from support.relay import Relay
 from support.screen import Screen
+from support.stack import Stack
 from support.telephony.tones import Tone
-from support.waiting import until
+from support.waiting import until, until_equal
 
-stack = own_stack(test_clock=True, voice=True)
 browser = browser_that_plays(Tone.AGENT)
 
 COMPLAINT = "The pole of my tent broke, order FW-1042."
 PROMISE = "Promised a voucher of 20 euros"
 CALL_NOTES = "The new pole has arrived"
+
+
+@pytest.fixture
+def stack(request):
+    """A new installation for each test. It carries calls only if the test places one."""
+    has_voice = "calls" in request.fixturenames
+    if has_voice:
+        require_asterisk()
+    with Stack(test_clock=True, voice=has_voice) as stack:
+        yield stack
 
 
 class Desk:
@@ -39,6 +52,10 @@ class Desk:
         self.screen.press("button", f"Account: {self.user.name}")
         self.screen.press("menuitem", "Sign out")
         self.screen.expect("input[type=password]")
+
+    def go_on_queue(self):
+        self.screen.press("button", "Go on queue")
+        until_equal(lambda: self.user.api.get(f"/agents/{self.user.id}")["routingStatus"], "idle")
 
     def accept(self):
         self.screen.click(".offer button", "Accept")
@@ -95,21 +112,29 @@ class Shift(contextlib.ExitStack):
 
     def play_chats_and_mails(self):
         self.ann.sign_in()
-        self.ann.screen.press("button", "Go on queue")
+        self.ann.go_on_queue()
         self._ann_promises_a_voucher_and_mentions_sam()
         self._ann_answers_a_mail_and_snoozes_it()
         self.ann.sign_out()
 
-        self.centre.stack.advance(hours=36)
+        self._advance_to_the_end_of_the_snooze(seconds_before=600)
 
-        self.ann.sign_in()
-        self._the_snoozed_mail_returns()
-        self.ann.sign_out()
         self.sam.sign_in()
         self._sam_reads_the_mention()
         self._sam_searches_for_the_order()
         self.sam.screen.click(".shell-rail a", "Desktop")
+        self.sam.go_on_queue()
+        self.ann.sign_in()
+        self._the_mail_returns_to_ann_although_sam_has_waited_longer()
+        self.ann.sign_out()
         self._sam_finds_the_promise_beside_mayas_next_chat()
+
+    def _advance_to_the_end_of_the_snooze(self, seconds_before=0):
+        [mail] = self.centre.admin.get(f"/agents/{self.ann.user.id}/snoozed")["items"]
+        now = datetime.fromisoformat(self.ann.user.api.get("/session")["now"])
+        remaining = datetime.fromisoformat(mail["followUp"]["until"]) - now
+        self.centre.stack.advance(seconds=int(remaining.total_seconds()) - seconds_before)
+        return mail["id"]
 
     def _ann_promises_a_voucher_and_mentions_sam(self):
         ann, maya = self.ann, self.chat(COMPLAINT)
@@ -140,11 +165,13 @@ class Shift(contextlib.ExitStack):
         ann.screen.click(".snooze-presets button", "Tomorrow")
         ann.screen.expect_none(".conversation")
 
-    def _the_snoozed_mail_returns(self):
+    def _the_mail_returns_to_ann_although_sam_has_waited_longer(self):
         ann = self.ann
-        ann.screen.press("button", "Go on queue")
+        ann.go_on_queue()
+        mail = self._advance_to_the_end_of_the_snooze()
         ann.accept()
         ann.screen.expect(".conversation", "Back from its snooze")
+        assert [agent for agent, _ in self.centre.offers_made(mail)] == [ann.user.id] * 2
         ann.write("The pole is on its way.", ".rich-text")
         ann.send_mail()
         assert text_of(self.mailbox.expect(2)[1]).startswith("The pole is on its way.")
@@ -169,7 +196,6 @@ class Shift(contextlib.ExitStack):
 
     def _sam_finds_the_promise_beside_mayas_next_chat(self):
         sam = self.sam
-        sam.screen.press("button", "Go on queue")
         maya = self.chat("Where is my voucher?")
         sam.accept()
         sam.screen.press("tab", "History")
