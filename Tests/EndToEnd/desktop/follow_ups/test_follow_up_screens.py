@@ -39,8 +39,10 @@ def test_an_agent_snoozes_with_a_draft_lists_reschedules_and_gets_it_back(centre
         expect(desktop.work).to_have_count(0)
         until = datetime.fromisoformat(centre.conversation(conversation)["followUp"]["until"])
         assert until.astimezone(ZoneInfo(ZONE)).strftime("%H:%M") == "09:00"
+        snoozed = page.get_by_role("button", name="Snoozed 1")
+        expect(snoozed).to_be_visible()
         page.reload()
-        page.get_by_role("button", name="Snoozed 1").click()
+        snoozed.click()
         page.get_by_role("list", name="Snoozed").get_by_role("link").click()
         expect(desktop.state).to_have_text("Snoozed")
         assert_accessible(page)
