@@ -36,7 +36,7 @@ def test_a_colleague_finds_a_conversation_by_its_words_customer_and_references(c
     )
     other = quality.play("Is the voucher free of charge?")
 
-    wait_for_found(sam, "voucher", [other, id])
+    wait_for_found(sam, "voucher", [other, id], state="ended")
     words = ["KETTLE", "kett", "vouchers broken", '"free voucher"', "退款", "maya voucher"]
     customers = ["bergstrom", "Maya B", email, "maya.ber", "030 4471902", "+49 (0)30 447 19 02"]
     references = ["FW-1042", "fw1042", "#1042", "case-88127", "INV-2027991", "2027991", id]
