@@ -23,8 +23,8 @@ struct ARIEventTests {
 
     @Test(arguments: [
         (#""StasisEnd""#, ARIEvent.left(channel: "c")),
-        (#""ChannelDestroyed""#, .destroyed(channel: "c", sipStatus: nil)),
-        (#""ChannelDestroyed", "tech_cause": 486"#, .destroyed(channel: "c", sipStatus: 486)),
+        (#""ChannelDestroyed""#, .destroyed(channel: "c", sipStatus: nil, reason: nil)),
+        (#""ChannelDestroyed", "tech_cause": 486"#, .destroyed(channel: "c", sipStatus: 486, reason: nil)),
         (#""ChannelDtmfReceived", "digit": "5""#, .keyPressed(channel: "c", key: "5")),
         (#""ChannelHold""#, .holdChanged(channel: "c", isHeld: true)),
         (#""ChannelUnhold""#, .holdChanged(channel: "c", isHeld: false)),

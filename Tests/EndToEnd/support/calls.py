@@ -47,6 +47,10 @@ class Colleague:
     def wait_for(self, field, value):
         until_equal(lambda: self.call().get(field), value)
 
+    def wait_notice(self, text):
+        """Waits until the user's phone shows this message about a failed call."""
+        until_equal(lambda: self.api.get("/phone").get("notice", {}).get("text"), text)
+
     def go_on_queue(self):
         self.api.put(f"/agents/{self.id}/presence", {"presence": "available", "onQueue": True})
 
@@ -88,6 +92,15 @@ class Calls:
 
     def health(self, kind, id):
         return next((peer for peer in self.centre.admin.get("/telephony/health")[kind] if peer["id"] == id), {})
+
+    def alert(self, key, user=None):
+        """Waits for an unresolved alert whose key starts like this."""
+        api = user.api if user else self.centre.admin
+
+        def find():
+            return [one for one in api.get("/alerts", state="open", limit=500)["items"] if one["key"].startswith(key)]
+
+        return until(find, f"the alert {key}")[0]
 
     def wait_until_loaded(self, kind, id):
         until(lambda: self.health(kind, id).get("isLoaded"), f"Asterisk to load {id}")
@@ -143,17 +156,23 @@ class Calls:
         self.centre.admin.call("PUT", f"/voice-prompts/{id}/audio", content=tones.wav_of(tones.tone(tone, seconds)))
         return id
 
-    def desk_phone(self, user, tone, **options):
-        id = self.centre.create("desk-phones", user.name, user=user.id, password=PHONE_PASSWORD, transport="udp")
+    def phone_account(self, user, **fields):
+        """Creates a desk phone's document, and returns its id."""
+        fields = {"user": user.id, "password": PHONE_PASSWORD, "transport": "udp"} | fields
+        id = self.centre.create("desk-phones", user.name, **fields)
         self.wait_until_loaded("phones", id)
+        return id
+
+    def desk_phone(self, user, tone, transfers=False, **options):
+        id = self.phone_account(user, **{"acceptsTransfers": True} if transfers else {})
         phone = self.enter(Phone(self.stack.sip_port, id, PHONE_PASSWORD, tone=tone, **options))
         assert phone.registration == 200
         until(lambda: self.health("phones", id)["state"] == "online", "the phone to be online")
         return Colleague(user, phone)
 
-    def agent(self, name, *queues, tone=Tone.AGENT, on_queue=True, auto_answer=False, **fields):
+    def agent(self, name, *queues, tone=Tone.AGENT, on_queue=True, auto_answer=False, transfers=False, **fields):
         """Creates an agent with a desk phone and an open desktop."""
-        agent = self.desk_phone(self.centre.agent(name, *queues, **fields), tone, auto_answer=auto_answer)
+        agent = self.desk_phone(self.centre.agent(name, *queues, **fields), tone, transfers, auto_answer=auto_answer)
         self.centre.connect(agent.user)
         if on_queue:
             agent.go_on_queue()

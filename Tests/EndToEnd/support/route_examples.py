@@ -8,7 +8,7 @@ from support.case_system import CaseSystem
 from support.cobrowse import CoBrowseExamples
 from support.engagement_examples import EngagementExamples
 from support.exports import DAILY, ended, export_request
-from support.flow_runs import Caller, new_phone, publish_flow, step
+from support.flow_runs import Caller, publish_flow, step
 from support.history import HistoryExamples
 from support.knowledge import ARTICLES, Knowledge
 from support.outbound_examples import OutboundExamples
@@ -17,6 +17,7 @@ from support.quality_examples import QualityExamples
 from support.scripts import field, page
 from support.team import TeamExamples
 from support.telephony import tones
+from support.telephony_examples import telephony_documents
 from support.triggers import call_trigger, item_flow, runs
 from support.users import PASSWORD
 from support.visitor import message
@@ -137,35 +138,13 @@ class Examples:
             "webhooks": receiver.document(),
             "phone-systems": named | {"platform": "other", "scimUrl": receiver.url, "scimToken": "example"},
             "payment-applications": named | {"url": receiver.url, "secretKey": "sk_test", "currency": "EUR"},
-            **self._telephony_documents(named, unstaffed),
+            **telephony_documents(centre, named, unstaffed, self.chat.agent),
             **self.outbound.documents,
             **self.quality.documents,
             **self.workforce.documents,
             **self.performance.documents,
             **self.engagement.documents,
             **self.team.documents,
-        }
-
-    def _telephony_documents(self, named, queue):
-        centre, number = self.centre, new_phone()
-        trunk = {"name": "Example", "host": "127.0.0.1", "authentication": "address", "addresses": ["127.0.0.1"]}
-        plan = centre.create("number-plans", "Routed", pattern=re.escape(new_phone()))
-        return {
-            "attendants": named | {"operatorNumber": number},
-            "desk-phones": {"name": "Example", "user": self.chat.agent.id, "password": uuid.uuid4().hex},
-            "number-plans": {"name": "Example", "pattern": re.escape(number)},
-            "outbound-routes": {
-                "name": "Example",
-                "plans": [plan],
-                "trunks": [centre.create("trunks", **trunk | {"name": "Routed"})],
-            },
-            "phone-numbers": named | {"number": number, "queue": queue},
-            "ring-groups": named | {"members": [self.chat.agent.id]},
-            "staff-profiles": {"user": self.chat.agent.id},
-            "trunks": trunk,
-            "voice-prompts": named,
-            "voice-queues": named | {"queue": queue},
-            "voicemail-policies": named,
         }
 
     def _assisted_chat(self):

@@ -98,12 +98,15 @@ final class CampaignCalls: CallSource {
         if progress.hasOptedOut { try await optOut(call.number, of: call.campaign) }
         try await note(call)
         if attempt.conversation == nil, progress.connectedAt != nil { try await catchUpOnCode(of: call) }
-        if progress.legs == 0 {
+        if progress.legs == 0, let refusal = progress.carrierRefusal {
+            try await ledger.postpone(call.attempt, because: refusal.text)
+        } else if progress.legs == 0 {
             let detail =
                 progress.refusal ?? (progress.isCleared ? "No trunk was available." : "The call was not started.")
             try await ledger.release(call.attempt, .wait(until: services.now + Self.failurePause, .withdrawn, detail))
         } else {
-            let detail = call.isAbandoned && progress.hasOptedOut ? "The contact has opted out." : nil
+            let response = [.failed, .badNumber].contains(call.result) ? progress.carrierRefusal?.text : nil
+            let detail = call.isAbandoned && progress.hasOptedOut ? "The contact has opted out." : response
             try await ledger.settle(
                 call.attempt, as: call.result ?? .unknown, detail: detail, isReached: call.isReached)
         }
@@ -114,11 +117,9 @@ final class CampaignCalls: CallSource {
     private func holdIfNeeded(after call: CampaignCall) async throws {
         let runs = CampaignRuns(services)
         if failures.add(isBad: call.result == .failed, to: call.campaign) {
-            let problem =
-                """
-                The last \(failures.limit) calls have failed: the trunks are down or full, the carrier refuses the \
-                calls, or their flow cannot start.
-                """
+            let cause =
+                call.progress.carrierRefusal?.text ?? "The trunks are down or full, or the calls' flow cannot start."
+            let problem = "The last \(failures.limit) calls have failed. \(cause)"
             try await runs.hold(call.campaign, seconds: Self.failurePause, because: problem)
         }
         guard call.progress.waitingSince != nil, abandons.add(isBad: call.isAbandoned, to: call.campaign),

@@ -37,6 +37,8 @@ actor DialLoop {
     private var connections: [String: Date] = [:]
     private var servedAt: [String: Date] = [:]
     private var turnStarts: [String: Date] = [:]
+    /// The calls a second of the trunk that each campaign has used last, if that has a limit.
+    private var rates: [String: Double] = [:]
     var previewedAt: [String: Date] = [:]
 
     init(calls: CampaignCalls) { self.calls = calls }
@@ -160,8 +162,9 @@ actor DialLoop {
         // Its result, which is being stored, may pause the campaign.
         guard !own.contains(where: { $0.isAbandoned && $0.progress.endedAt != nil }) else { return }
         let lines = (dialing.lines ?? .max) - own.count
+        let room = min(lines, trunkRoom(for: plan.id, beside: own))
         guard let queue = plan.campaign.queue, dialing.mode != .agentless else {
-            _ = try await place(min(lines, 100), of: plan, roster: nil)
+            _ = try await place(min(room, 100), of: plan, roster: nil)
             return
         }
         let roster = try await roster(queue, for: plan)
@@ -188,7 +191,7 @@ actor DialLoop {
         if maker == .dialer {
             let decision = try await decide(plan, dialing, roster, waiting: waiting, free: free.count - promised)
             fallback = decision.fallback
-            if try await place(min(lines, decision.calls), of: plan, roster: roster) {
+            if try await place(min(room, decision.calls), of: plan, roster: roster) {
                 let start = turnStarts[plan.id] ?? now
                 let isOver = dialing.mode == .progressive || fallback != nil || now > start + Self.turn
                 (turnStarts[plan.id], servedAt[plan.id]) = isOver ? (nil, now) : (start, servedAt[plan.id])
@@ -199,6 +202,16 @@ actor DialLoop {
         if maker != nil, lines > 0, !isKeptBack { taken.formUnion(roster.staff.map(\.id)) }
         try await CampaignRuns(calls.services).show(
             plan.id, pacing: fallback?.rawValue, agents: roster.staff.count, idle: roster.free.count)
+    }
+
+    /// Returns how many more calls may wait for a trunk that has a rate: those of about two seconds.
+    private func trunkRoom(for campaign: String, beside own: [CampaignCall]) -> Int {
+        let asked = own.filter { $0.progress.callsPerSecond != nil || $0.progress.legs > 0 }
+        if let latest = asked.map(\.startedAt).max() {
+            rates[campaign] = asked.filter { $0.startedAt > latest - 1 }.compactMap(\.progress.callsPerSecond).min()
+        }
+        guard let rate = rates[campaign] else { return .max }
+        return Int(2 * rate) - own.count { $0.progress.legs == 0 && $0.progress.endedAt == nil }
     }
 
     private func decide(

@@ -145,7 +145,11 @@ package struct ARIClient: Sendable {
         guard Int(version.prefix(while: \.isNumber)) ?? Self.oldestVersion >= Self.oldestVersion else {
             throw StartupError("Asterisk \(version) is too old. Tandem needs \(Self.oldestVersion) or later.")
         }
-        for module in try await missingModules() { try? await send("POST", "asterisk/modules/\(module)") }
+        let absent = try await missingModules()
+        for module in absent.isEmpty ? [] : ["acl", "logger", "res_ari.so"] {
+            try? await send("PUT", "asterisk/modules/\(module)")
+        }
+        for module in absent { try? await send("POST", "asterisk/modules/\(module)") }
         let missing = try await missingModules()
         guard missing.isEmpty else {
             throw StartupError("Asterisk has not loaded these modules: \(missing.sorted().joined(separator: ", ")).")

@@ -51,8 +51,12 @@ extension AsteriskFolder {
             user_agent=\(Self.userAgent)
             endpoint_identifier_order=auth_username,ip,username
             max_initial_qualify_time=1
+            norefersub=no
             ignore_uri_user_options=yes
             keep_alive_interval=30
+            [\(SecurityLog.listName)]
+            type=acl
+            acl=\(SecurityLog.listName)
             \(text)#include \(Include.endpoints.file)
             """
     }

@@ -24,6 +24,9 @@ package struct AsteriskFolder: Sendable {
     /// The context that listens to an answered call. Its extension `answer` returns the call to the application with
     /// the result of the machine detection, and `pause` returns it after a machine's greeting.
     package static let listeningContext = "tandem-listen"
+    /// The context that runs as a trunk's outgoing call ends, and copies the last SIP response into the variable.
+    static let endedContext = "tandem-ended"
+    static let responseVariable = "TANDEM_RESPONSE"
     static let modules = """
         res_timing_timerfd res_pjproject res_sorcery_config res_sorcery_memory res_sorcery_astdb res_pjsip \
         res_rtp_asterisk res_rtp_multicast res_srtp res_http_websocket res_websocket_client res_musiconhold res_stasis \
@@ -35,7 +38,8 @@ package struct AsteriskFolder: Sendable {
         res_ari_bridges res_ari_playbacks res_ari_recordings res_ari_endpoints res_ari_asterisk res_ari_applications \
         chan_pjsip chan_rtp chan_websocket app_stasis bridge_simple bridge_softmix format_sln format_pcm pbx_config \
         codec_ulaw codec_alaw codec_a_mu codec_g722 codec_resample func_channel app_amd app_waitforsilence \
-        res_pjsip_header_funcs chan_bridge_media res_hep res_hep_pjsip
+        res_pjsip_header_funcs chan_bridge_media res_hep res_hep_pjsip \
+        app_stack func_hangupcause func_callerid res_pjsip_refer res_pjsip_acl res_security_log
         """.split(separator: " ").map { "\($0).so" }
 
     package let settings: Settings.Voice
@@ -83,6 +87,9 @@ package struct AsteriskFolder: Sendable {
             for (name, text) in try files(password: password) {
                 try write((text + "\n").utf8, to: .etc, name + ".conf")
             }
+            if read(.etc, "acl.conf")?.isEmpty != false {
+                try write(SecurityLog.list(denying: []).utf8, to: .etc, "acl.conf")
+            }
             for include in Include.allCases where read(.etc, include.file) == nil {
                 try write([], to: .etc, include.file)
             }
@@ -98,7 +105,7 @@ package struct AsteriskFolder: Sendable {
 
     private func files(password: String) throws -> [(String, String)] {
         let music = [Self.defaultMusic, Self.ringing].map { Self.musicClass($0, sound: path(.music, $0)) }
-        let unused = "stasis ccss cel features acl udptl pjproject websocket_client chan_websocket manager"
+        let unused = "stasis ccss cel features udptl pjproject websocket_client chan_websocket manager"
         let loads: String = Self.modules.map { "load=\($0)\n" }.joined()
         let empty: [(String, String)] = unused.split(separator: " ").map { (String($0), "") }
         let configured: [(String, String)] = [
@@ -107,10 +114,14 @@ package struct AsteriskFolder: Sendable {
             ("amd", Self.machineDetection), ("hep", "[general]\ncapture_address=127.0.0.1:\(settings.ariPort)"),
             ("modules", "[modules]\nautoload=no\n\(loads)"),
             ("http", "[general]\nenabled=yes\nbindaddr=127.0.0.1\nbindport=\(settings.ariPort)\nsessionlimit=10000"),
-            ("ari", "[general]\nenabled=yes\nwebsocket_write_timeout=5000\n[tandem]\ntype=user\npassword=\(password)"),
+            (
+                "ari",
+                "[general]\nenabled=yes\nwebsocket_write_timeout=5000\nchannelvars=\(Self.responseVariable)\n"
+                    + "[tandem]\ntype=user\npassword=\(password)"
+            ),
             ("rtp", "[general]\nrtpstart=\(settings.firstMediaPort)\nrtpend=\(settings.lastMediaPort)\nicesupport=no"),
             // The levels dtmf, verbose and debug would log callers' keys.
-            ("logger", "[logfiles]\nconsole=warning,error"),
+            ("logger", "[logfiles]\nconsole=warning,error\n\(SecurityLog.file)=[json]security"),
             (
                 "indications",
                 "[general]\ncountry=any\n[any]\ndescription=Any\nringcadence=1000,4000\nring=425/1000,0/4000"
@@ -162,6 +173,10 @@ package struct AsteriskFolder: Sendable {
         """
         [\(Self.context)]
         \(["_[+0-9*]!", "_[a-zA-Z_].", "s"].map(Self.arrival).joined(separator: "\n"))
+        [\(Self.endedContext)]
+        exten => s,1,GotoIf($["${HANGUPCAUSE_KEYS()}" = ""]?3)
+         same => n,Set(\(Self.responseVariable)=${HANGUPCAUSE(${CHANNEL},tech)})
+         same => n,Return()
         [\(Self.listeningContext)]
         exten => answer,1,AMD()
          same => n,Stasis(\(ARIClient.application),heard,${AMDSTATUS},${AMDCAUSE})

@@ -23,6 +23,11 @@ package struct CallLayout: Equatable, Sendable {
         case ivr, queue, ringing, talk, hold, consult, conference, secure, voicemail, forwarded
     }
 
+    package struct EarlyMedia: Equatable, Sendable {
+        package let source: Seat
+        package let listener: Seat
+    }
+
     package var activity: Activity?
     package var phase: Phase?
     package var agents: [String: Need] = [:]
@@ -33,6 +38,8 @@ package struct CallLayout: Equatable, Sendable {
     /// The supervisors who listen to the owner, and whether the owner hears them.
     package var listeners: [String: Bool] = [:]
     package var owner: String?
+    /// The party who hears the called one's audio before the answer, in place of the ringing.
+    package var earlyMedia: EarlyMedia?
 
     /// Whether the customer talks with an agent, which is the only time when a call is recorded or transcribed.
     package var isWithAgent: Bool { owner != nil && main.contains(.customer) }
@@ -45,7 +52,10 @@ package struct CallLayout: Equatable, Sendable {
             phase = guest.isUp ? .forwarded : .ringing
             arrange(call)
         }
-        guard let task = call.task else { return }
+        guard let task = call.task else {
+            playEarlyMedia(call)
+            return
+        }
         activity = .task(task)
         main = []
         switch task {
@@ -71,6 +81,21 @@ package struct CallLayout: Equatable, Sendable {
         }
         guard together.count == 1, let alone = together.first else { return main = together }
         play(isRinging && side.isEmpty ? .ringing : .music, to: alone)
+    }
+
+    private mutating func playEarlyMedia(_ call: CallState) {
+        let source: Seat = call.conversation != nil && !call.customer.isUp ? .customer : .guest
+        guard let called = call.parties[source], called.phase == .ringing, let isSending = called.hasEarlyMedia,
+            let listener = activity == .ringing ? .customer : sounds.first(where: { $0.value == .ringing })?.key
+        else { return }
+        if isSending {
+            sounds[listener] = nil
+            if listener == .customer { activity = nil }
+            earlyMedia = EarlyMedia(source: source, listener: listener)
+        } else if listener == .customer, !call.customer.isUp {
+            // A phone that has received early media no longer makes its own tone.
+            sounds[listener] = .ringing
+        }
     }
 
     private mutating func play(_ sound: Sound, to seat: Seat) {

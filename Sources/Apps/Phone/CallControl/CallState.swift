@@ -53,6 +53,35 @@ package struct Party: Codable, Equatable, Sendable {
         }
     }
 
+    /// A user's call to an emergency number, which passes all limits.
+    package struct Emergency: Codable, Equatable, Sendable {
+        package let user: String
+        package let location: String
+        /// False if no location covers the user, so that this one only supplies trunks and staff.
+        package let isLocated: Bool
+        package let callerID: String
+        package var isReported = false
+
+        package init(user: String, location: String, isLocated: Bool, callerID: String) {
+            self.user = user
+            self.location = location
+            self.isLocated = isLocated
+            self.callerID = callerID
+        }
+    }
+
+    /// The call limit that has counted an outside call.
+    package struct Toll: Codable, Equatable, Sendable {
+        package let limit: String
+        /// The longest duration; nil unless the call goes abroad.
+        package let minutes: Int?
+
+        package init(limit: String, minutes: Int?) {
+            self.limit = limit
+            self.minutes = minutes
+        }
+    }
+
     package var number: String?
     package var user: String?
     package var name: String?
@@ -70,6 +99,19 @@ package struct Party: Codable, Equatable, Sendable {
     package var hunt: Hunt?
     /// The number that was dialled, if a forward has led to this outside one.
     package var dialled: String?
+    package var emergency: Emergency?
+    package var toll: Toll?
+    /// The last trunk's response to the call.
+    package var refusal: CarrierRefusal?
+    /// A sentence about the limit that has stopped the call.
+    package var reason: String?
+    package var rateRetries: Int?
+    /// Whether the present trunk has reported that the phone rings.
+    package var hasRung: Bool?
+    /// Whether the trunk sends audio before the answer; false once it has returned to plain ringing.
+    package var hasEarlyMedia: Bool?
+    /// Whether a caller has asked not to show its number.
+    package var isWithheld: Bool?
 
     package init(number: String? = nil, user: String? = nil, now: Date) {
         self.number = number
@@ -81,6 +123,18 @@ package struct Party: Codable, Equatable, Sendable {
     package var isLive: Bool { phase != .gone }
     /// A number that a user forwards to is private.
     package var shownNumber: String? { dialled ?? number }
+
+    /// A sentence about the limit or the carrier's response that has ended the call.
+    package var endReason: String? { reason ?? (wasUp || failure == nil ? nil : refusal?.text) }
+
+    /// The message for a user whose call to this party has failed.
+    package var failureText: String? {
+        switch failure {
+        case .failed: endReason ?? failure?.text
+        case .wrongNumber: [failure?.text, endReason].compactMap(\.self).joined(separator: " ")
+        default: failure?.text
+        }
+    }
 
     package mutating func enter(_ next: Phase, because failure: Failure? = nil, now: Date) {
         guard isLive else { return }
@@ -146,6 +200,8 @@ package struct CallState: Codable, Equatable, Sendable {
     package var recording = Recording.off
     /// The user who records a call without a conversation.
     package var recorder: String?
+    /// The attributes from the caller's SIP headers.
+    package var headers: [String: String]?
 
     package init(id: String, _ direction: Direction, customer: Party) {
         self.id = id

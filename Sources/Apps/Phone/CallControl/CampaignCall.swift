@@ -12,9 +12,13 @@ package struct CampaignCall: Codable, Equatable, Sendable {
         /// Whether the checks have allowed the call, and otherwise why not.
         package var isCleared = false
         package var refusal: String?
-        /// The calls that Asterisk has been asked to place. There are several only after a trunk has failed.
+        /// The calls that Asterisk has been asked to place, without those that a trunk has refused before they rang.
         package var legs = 0
         package var failure: Party.Failure?
+        /// The last trunk's response to a call that has failed.
+        package var carrierRefusal: CarrierRefusal?
+        /// The rate of its trunk, if that has one.
+        package var callsPerSecond: Double?
         /// Whether it ended while the applications were down, before they knew of an answer.
         package var isLost = false
         package var isCancelled = false

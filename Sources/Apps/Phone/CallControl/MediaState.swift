@@ -40,7 +40,15 @@ package struct MediaState: Codable, Equatable, Sendable {
             listeners[id] = Listener(target: target, whispers: whispers)
             bridges[id] = [own, id]
         }
-        for (seat, sound) in layout.sounds { if let channel = channel(seat) { sounds[channel] = sound } }
+        // A caller who has not been answered can hear early media.
+        func ear(_ seat: Seat) -> String? { seat == .customer ? call.customer.channel : channel(seat) }
+        if let early = layout.earlyMedia, let own = ear(early.listener), let leg = call.parties[early.source]?.channel {
+            // A channel joins no bridge before its answer, but can be listened to.
+            let id = leg.replacing(".leg", with: ".early.snoop")
+            listeners[id] = Listener(target: leg, whispers: false)
+            bridges[id] = [own, id]
+        }
+        for (seat, sound) in layout.sounds { if let channel = ear(seat) { sounds[channel] = sound } }
         muted = Set(call.parties.filter(\.value.isMuted).keys.compactMap(channel))
     }
 

@@ -24,7 +24,10 @@ package struct DialPlan: Sendable {
     }
     /// By number.
     package var numbers: [String: AssignedNumber] = [:] {
-        didSet { numbersByUser = Dictionary(grouping: numbers.values, by: \.user).mapValues { $0.map(\.number) } }
+        didSet {
+            numbersByUser = Dictionary(grouping: numbers.values, by: \.user).mapValues { $0.map(\.number) }
+            ownAreas = Set(Set(numbers.keys.map { String($0.prefix(5)) }).compactMap(CallingArea.init(number:)))
+        }
     }
     package var plans: [String: NumberPlan] = [:]
     package var routes: [String: OutboundRoute] = [:]
@@ -36,6 +39,11 @@ package struct DialPlan: Sendable {
     /// The enabled users, and their profiles.
     package var staff: [String: StaffMember] = [:]
     package var profiles: [String: StaffProfile] = [:]
+    package var locations: [String: EmergencyLocation] = [:]
+    package var limits: [String: CallLimit] = [:]
+    /// Whether callers without a call limit have the default one.
+    package var hasDefaultLimit = false
+    private(set) var ownAreas: Set<CallingArea> = []
     private var phonesByUser: [String?: String] = [:]
     private var numbersByUser: [String?: [String]] = [:]
 
@@ -85,7 +93,7 @@ package struct DialPlan: Sendable {
         return plain.fits(pattern: "\\+?[0-9*]{2,20}") ? plain : nil
     }
 
-    private static func removingPunctuation(from text: String) -> String {
+    static func removingPunctuation(from text: String) -> String {
         text.filter { !$0.isWhitespace && !"-./()".contains($0) }
     }
 
@@ -122,6 +130,7 @@ package struct DialPlan: Sendable {
         guard let route = first?.value else {
             return .refused("No outbound route allows calls to \(number) (\(plan.value.name)).")
         }
+        if let reason = limitRefusal(of: number, from: divisions) { return .refused(reason) }
         let order = route.distribution == .random ? route.trunks.shuffled(using: &generator) : route.trunks
         return .outside(number, plan: plan.key, trunks: order.filter { trunks[$0]?.enabled == true })
     }
@@ -146,6 +155,13 @@ package struct DialPlan: Sendable {
 
     package func trunk(ofEndpoint name: String) -> (id: String, trunk: Trunk)? {
         trunks.first { $0.value.enabled && $0.value.endpoints($0.key).contains(name) }.map { ($0.key, $0.value) }
+    }
+
+    package func isAddressOfTrunk(_ address: String) -> Bool {
+        guard let address = IPNetwork(address) else { return false }
+        return trunks.values.filter(\.enabled).flatMap { $0.addresses + [$0.host] }.contains {
+            IPNetwork($0)?.contains(address) == true
+        }
     }
 
     package func phone(of user: String) -> String? { phonesByUser[user] }

@@ -38,7 +38,8 @@ package final class DialPlans: Sendable {
         ConfigurationStore<NumberPlan>.topic, ConfigurationStore<OutboundRoute>.topic,
         ConfigurationStore<VoiceQueue>.topic, ConfigurationStore<VoicePrompt>.topic,
         ConfigurationStore<RingGroup>.topic, ConfigurationStore<Attendant>.topic,
-        ConfigurationStore<StaffProfile>.topic, StaffMember.topic,
+        ConfigurationStore<StaffProfile>.topic, StaffMember.topic, ConfigurationStore<CallLimit>.topic,
+        ConfigurationStore<EmergencyLocation>.topic,
     ]
 
     private let services: Services
@@ -93,7 +94,14 @@ package final class DialPlans: Sendable {
     static func testRoute(_ services: Services) -> Route {
         Route(.post, "/telephony/dial-test", "Show where a dialled number leads", access: .permission(.readTelephony)) {
             (_, _, test: DialTest) -> DialTestResult in
-            switch try await load(services, country: nil).destination(of: test.number, from: [test.division ?? "*"]) {
+            let plan = try await load(services, country: nil)
+            if let call = plan.emergencyCall(to: test.number, by: "", in: test.division.map { [$0] }, now: services.now)
+            {
+                let name = plan.locations[call.emergency?.location ?? ""]?.name ?? ""
+                let reason = "This is an emergency number of \(name)."
+                return DialTestResult(kind: .outside, number: call.number, trunks: call.trunks, reason: reason)
+            }
+            return switch plan.destination(of: test.number, from: [test.division ?? "*"]) {
             case .routed(let own): DialTestResult(kind: .routed, number: own.number)
             case .user(let user, let number): DialTestResult(kind: .user, number: number, user: user)
             case .group(_, let number): DialTestResult(kind: .group, number: number)
@@ -125,6 +133,9 @@ package final class DialPlans: Sendable {
         plan.groups = try await all(areIndependent: true)
         plan.attendants = try await all(areIndependent: true)
         plan.profiles = try await all { $1.user }
+        plan.locations = try await all(areIndependent: true)
+        plan.limits = try await all()
+        plan.hasDefaultLimit = try await CallLimit.hasDefaults(in: services.database)
         plan.staff = try await StaffMember.read(in: services.database)
         plan.prompts = try await PromptAudio(services).recorded(among: all())
         let organization = try? await services.cluster.client(forChannel: PhoneSetup.name).organization()

@@ -7,7 +7,8 @@ package enum PhoneSetup: Feature {
     package static let permissions = [Permission.readTelephony, .manageTelephony]
     package static let fileTables = ["prompt_audio"]
     package static let migrations = [
-        "CREATE TABLE prompt_audio (id text PRIMARY KEY, prompt text UNIQUE, samples bigint NOT NULL)"
+        "CREATE TABLE prompt_audio (id text PRIMARY KEY, prompt text UNIQUE, samples bigint NOT NULL)",
+        CallLimit.migration,
     ]
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { nil }
@@ -27,6 +28,8 @@ package enum PhoneSetup: Feature {
         registry.add(ConfigurationStore<NumberPlan>(services))
         registry.add(ConfigurationStore<OutboundRoute>(services))
         registry.add(ConfigurationStore<VoiceQueue>(services))
+        registry.add(ConfigurationStore<CallLimit>(services))
+        registry.add(ConfigurationStore<EmergencyLocation>(services))
         let audio = PromptAudio(services)
         registry.routes += audio.routes + [DialPlans.testRoute(services), TrunkPreset.route]
         registry.jobs += [audio.discardJob, UserRelease(services: services).job]

@@ -46,6 +46,8 @@ package enum SIPEndpoints {
             ("user_eq_phone", trunk.marksPhoneNumbers == true ? "yes" : nil), ("use_ptime", "yes"),
             ("dtmf_mode", (trunk.keys ?? .automatic).option), ("timers", (trunk.sessionTimers ?? .automatic).option),
         ]
+        options +=
+            [("trust_id_outbound", "yes"), ("ignore_183_without_sdp", "yes")] + transfers(trunk.acceptsTransfers)
         if trunk.transport == .tls, !isOutgoing, !trunk.srtp {
             options += [("media_encryption", "sdes"), ("media_encryption_optimistic", "yes")]
         }
@@ -100,16 +102,22 @@ package enum SIPEndpoints {
         let options: Options = [
             ("aors", id), ("identify_by", "username,auth_username"), ("auth", id), ("rewrite_contact", "yes"),
         ]
-        return endpoint(id, codecs: [.alaw, .ulaw, .g722], srtp: phone.srtp, options)
+        return endpoint(
+            id, codecs: [.alaw, .ulaw, .g722], srtp: phone.srtp, options + transfers(phone.acceptsTransfers))
             + section(id, "aor", [("max_contacts", "1"), ("remove_existing", "yes"), ("qualify_frequency", "60")])
             + section(id, "auth", [("username", id), ("password", phone.password)])
     }
 
-    /// A peer's own transfers are refused, because they would bypass the outbound routes.
+    /// Asterisk passes a peer's transfer on to the applications, because its own would bypass the outbound routes.
+    private static func transfers(_ areAccepted: Bool?) -> Options {
+        guard areAccepted == true else { return [("allow_transfer", "no")] }
+        return [("allow_transfer", "yes"), ("set_var", "PJSIP_TRANSFER_HANDLING()=ari-only")]
+    }
+
     private static func endpoint(_ name: String, codecs: [Trunk.Codec], srtp: Bool, _ options: Options) -> String {
         let common: Options = [
             ("context", AsteriskFolder.context), ("disallow", "all"),
-            ("allow", codecs.map(\.rawValue).joined(separator: ",")), ("direct_media", "no"), ("allow_transfer", "no"),
+            ("allow", codecs.map(\.rawValue).joined(separator: ",")), ("direct_media", "no"),
             ("rtp_symmetric", "yes"), ("rtp_timeout", "300"), ("rtp_keepalive", "5"), ("send_connected_line", "no"),
             ("media_encryption", srtp ? "sdes" : nil),
         ]

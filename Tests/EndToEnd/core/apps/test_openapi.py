@@ -154,7 +154,7 @@ FILTERED_ROUTES = re.compile(r"/(social-subscriptions|saved-searches)/|/conversa
 # These name the document that they are about in their body.
 ROUTES_WITH_A_TARGET = {"POST /forecasts", "POST /learning-assignments", "POST /work-schedules"}
 # These belong to no division, and users of one division may read them.
-SHARED_KINDS = re.compile(r"/(trunks|number-plans|outbound-routes|retention-periods)\b")
+SHARED_KINDS = re.compile(r"/(trunks|number-plans|outbound-routes|call-limits|retention-periods)\b")
 # The cluster's paths that the applications serve themselves on purpose.
 REPLACED_PATHS: set[str] = set()
 OPEN_ROUTES = {

@@ -5,7 +5,7 @@ import pytest
 from support.api import refused
 from support.telephony.peers import SilentPeer
 from support.telephony.tones import Tone
-from support.waiting import until, until_equal
+from support.waiting import until_equal
 
 pytestmark = pytest.mark.voice
 
@@ -50,7 +50,7 @@ def test_OP04_check_5_the_next_trunk_is_used_and_without_any_the_call_fails_clea
     second.response = 503
     assert ann.phone.dial(number).wait_ended() == 503
     assert called(first) == called(second) == [number, number]
-    assert "no trunk or phone is available" in until(lambda: ann.api.get("/phone").get("notice"), "a notice")["text"]
+    ann.wait_notice("The carrier refused the call: 503 Refused.")
 
 
 def test_OP04_check_6_a_full_trunk_refuses_callers_and_passes_outgoing_calls_on(calls, centre, ann):

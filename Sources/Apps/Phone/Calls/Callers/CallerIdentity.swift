@@ -5,6 +5,7 @@ extension CallState {
     /// The attributes that identify the call to the cluster.
     var numberAttributes: [String: String] {
         ["dialledNumber": ownNumber, "callerNumber": customer.number].compactMapValues(\.self)
+            .merging(headers ?? [:]) { own, _ in own }
     }
 }
 

@@ -32,6 +32,8 @@ enum CampaignTracker {
         var progress = call.progress
         progress.conversation = session.state.conversation ?? progress.conversation
         progress.failure = session.state.customer.failure
+        progress.carrierRefusal = progress.failure == nil ? nil : session.state.customer.refusal
+        progress.refusal = progress.refusal ?? (progress.failure == nil ? nil : session.state.customer.reason)
         if session.state.customer.wasUp { progress.answeredAt = progress.answeredAt ?? session.now }
         if session.layout.activity == .flow { progress.flowAt = progress.flowAt ?? session.now }
         if progress.connectedAt == nil, session.layout.isWithAgent {

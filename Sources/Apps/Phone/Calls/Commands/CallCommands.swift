@@ -67,7 +67,7 @@ enum CallCommands {
     }
 
     @discardableResult
-    private static func requireOwner(_ user: String?, in session: isolated CallSession) throws -> String {
+    static func requireOwner(_ user: String?, in session: isolated CallSession) throws -> String {
         guard let user, user == session.layout.owner else {
             throw Problem.forbidden("Only the call's agent can do this.")
         }
@@ -136,16 +136,28 @@ enum CallCommands {
     private static func invite(
         _ number: String, as role: CallState.GuestRole, by agent: String, in session: isolated CallSession
     ) async throws {
-        let guest = try await CallGuests.invitee(number, from: session.divisions, in: session)
+        let guest = try await CallGuests.invitee(number, by: agent, from: session.divisions, in: session)
         if role == .transfer { try await CallGuests.requireTransferable(guest, in: session) }
-        var isFree: Bool {
-            session.state.guest == nil && session.state.task == nil && session.state.customer.isUp
-                && session.layout.agents.count == 1 + session.layout.listeners.count
-        }
-        guard isFree else { throw Problem.conflict("You must be alone with the customer.") }
+        try await holdCustomer(by: agent, in: session)
+        try seat(guest, as: role, by: agent, in: session)
+    }
+
+    static func holdCustomer(by agent: String, in session: isolated CallSession) async throws {
+        try requireAlone(in: session)
         if session.routing?.isHeld == false { try await ClusterReports.setHold(true, by: agent, in: session) }
         try await session.reread()
-        guard isFree else { throw Problem.conflict("You must be alone with the customer.") }
+    }
+
+    private static func requireAlone(in session: isolated CallSession) throws {
+        guard session.state.guest == nil, session.state.task == nil, session.state.customer.isUp,
+            session.layout.agents.count == 1 + session.layout.listeners.count
+        else { throw Problem.conflict("You must be alone with the customer.") }
+    }
+
+    static func seat(
+        _ guest: Party, as role: CallState.GuestRole, by agent: String, in session: isolated CallSession
+    ) throws {
+        try requireAlone(in: session)
         session.state.parties[.guest] = guest
         session.state.guestRole = role
         session.state.inviter = agent

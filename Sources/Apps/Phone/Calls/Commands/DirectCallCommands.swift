@@ -17,14 +17,8 @@ enum DirectCallCommands {
             {
                 return try transfer(to: own, by: user, in: session)
             }
-            let guest = try await CallGuests.invitee(command.number ?? "", from: divisions, in: session)
-            try requireTalking(user, in: session)
-            guard session.state.parties.count < CallState.partyLimit else {
-                throw Problem.conflict("A call has at most \(CallState.partyLimit) parties.")
-            }
-            // The new party has not heard the notice of a recording.
-            session.state.recorder = nil
-            session.state.invite(guest, as: command.action == .transfer ? .transfer : .consult, by: user)
+            let guest = try await CallGuests.invitee(command.number ?? "", by: user, from: divisions, in: session)
+            try invite(guest, as: command.action == .transfer ? .transfer : .consult, by: user, in: session)
         case .conference, .completeTransfer:
             guard isInviter, session.state.guest?.isUp == true else {
                 throw Problem.conflict("No consulted number has answered.")
@@ -35,6 +29,18 @@ enum DirectCallCommands {
             session.state.parties[.guest]?.enter(.gone, now: session.now)
         default: throw Problem.forbidden("Only the agent of a call from a queue can do this.")
         }
+    }
+
+    static func invite(
+        _ guest: Party, as role: CallState.GuestRole, by user: String, in session: isolated CallSession
+    ) throws {
+        try requireTalking(user, in: session)
+        guard session.state.parties.count < CallState.partyLimit else {
+            throw Problem.conflict("A call has at most \(CallState.partyLimit) parties.")
+        }
+        // The new party has not heard the notice of a recording.
+        session.state.recorder = nil
+        session.state.invite(guest, as: role, by: user)
     }
 
     private static func transfer(to number: AssignedNumber, by user: String, in session: isolated CallSession) throws {

@@ -9,6 +9,12 @@ extension Exchange {
     /// Calls a number for a user. With a queue, the call is an outbound conversation of that queue.
     func dial(_ number: String, queue: String?, by user: Principal) async throws -> CallSession {
         let plan = try await plans.current()
+        var caller = Party(number: plan.number(of: user.id), user: user.id, now: services.now)
+        caller.name = user.name
+        if let call = StoredCall(emergencyFrom: caller, to: number, in: plan, now: services.now) {
+            try requireFreePhone(of: user.id)
+            return try carry(call)
+        }
         let destination = await permittedDestination(of: number, from: user.dialingDivisions, in: plan)
         try requireFreePhone(of: user.id)
         if case .refused(let reason) = destination { throw Problem.invalid("/to", "cannot be called. \(reason)") }
@@ -25,8 +31,6 @@ extension Exchange {
             }
         }
         if case .user(user.id, _) = destination { throw Problem.invalid("/to", "is your own number") }
-        var caller = Party(number: plan.number(of: user.id), user: user.id, now: services.now)
-        caller.name = user.name
         return try carry(StoredCall(from: caller, to: destination, in: plan, now: services.now))
     }
 

@@ -131,7 +131,9 @@ extension Exchange {
         case .applicationReplaced: throw Replaced()
         case .entered(let channel, let arguments) where arguments.first == "inbound":
             return receive(channel, arguments)
-        case .left(let channel), .destroyed(let channel, _):
+        // The call ends with the channel that was replaced.
+        case .replacing(let channel): try? await ari.hangUp(channel)
+        case .left(let channel), .destroyed(let channel, _, _):
             if case .left = event, await session(ofChannel: channel)?.isInDialPlan == true { return }
             vacate(channel)
             directory.withLock { _ = $0.arriving.remove(channel) }
@@ -163,18 +165,28 @@ extension Exchange {
         caller.phase = .ringing
         let dialled = await dialledNumber(of: channel, in: plan)
         var divisions: [String]?
+        var headers: IncomingHeaders?
         let transport: SIPTransport
         if let (id, trunk) = plan.trunk(ofEndpoint: arguments[1]) {
             caller.trunk = id
             caller.number = plan.callerNumber(channel.callerNumber, calling: dialled, on: id)
+            headers = try await self.headers(of: channel, on: id, in: plan)
+            if headers?.isWithheld == true {
+                caller.number = nil
+                caller.isWithheld = true
+            }
             transport = trunk.transport
-
-        } else if let phone = plan.phones[arguments[1]],
-            let user = try await principal(of: phone.user)
-        {
-            caller.user = user.id
+        } else if let phone = plan.phones[arguments[1]] {
+            caller.user = phone.user
+            caller.name = plan.staff[phone.user]?.name
+            caller.number = plan.number(of: phone.user)
+            // Even the phone of a disabled user can call for help.
+            if let call = StoredCall(emergencyFrom: caller, to: channel.dialledNumber, in: plan, now: services.now) {
+                guard open(call) != nil else { throw Refusal.congested }
+                return
+            }
+            guard let user = try await principal(of: phone.user) else { throw Refusal.forbidden }
             caller.name = user.name
-            caller.number = plan.number(of: user.id)
             divisions = user.dialingDivisions
             transport = phone.transport
         } else {
@@ -188,13 +200,22 @@ extension Exchange {
             return
         }
         let destination = await permittedDestination(of: dialled, from: divisions, in: plan)
-        guard let stored = StoredCall(from: caller, to: destination, in: plan, now: services.now) else {
+        guard var stored = StoredCall(from: caller, to: destination, in: plan, now: services.now) else {
             throw divisions == nil ? Refusal.unassigned : .forbidden
         }
+        stored.state.headers = headers?.attributes
         guard caller.trunk.map({ occupy($0, with: channel.id) }) != false, let session = open(stored) else {
             throw Refusal.congested
         }
         if plan.trunks[caller.trunk ?? ""]?.passesCallerId == true { Task { await CallGuests.nameCaller(in: session) } }
+    }
+
+    private func headers(of channel: ARIChannel, on trunk: String, in plan: DialPlan) async throws -> IncomingHeaders {
+        var values: [String: String] = [:]
+        for name in IncomingHeaders.wanted(among: try await ari.headerNames(of: channel.id)) {
+            values[name] = try await ari.header(name, of: channel.id)
+        }
+        return IncomingHeaders(values) { plan.callerNumber($0, calling: channel.dialledNumber, on: trunk) }
     }
 
     /// Ends a browser's connection. Its call waits briefly for a new one.

@@ -46,11 +46,11 @@ struct TelephonyHealth: APIModel {
 /// The work that repeats.
 extension Exchange {
     enum PeriodicTask: CaseIterable {
-        case configuration, recordings, browsers, health
+        case configuration, recordings, browsers, health, passwords
         /// Runs only on request.
         case callbacks
 
-        fileprivate var interval: Duration { self == .browsers ? .seconds(2) : .seconds(10) }
+        fileprivate var interval: Duration { [.browsers, .passwords].contains(self) ? .seconds(2) : .seconds(10) }
     }
 
     /// With more changed users, one signal refreshes all phones.
@@ -90,6 +90,8 @@ extension Exchange {
                     if isConnected { try await recordings.storeFinished() }
                     try await CallDetails.storeSubmitted(from: folder, services)
                 case .browsers: for channel in try await browsers.silent() { await drop(browser: channel) }
+                case .passwords:
+                    if isConnected { try await passwords.update(through: ari, plan: plans.latest, now: services.now) }
                 case .callbacks: if isRequested { try await dialMissedCallbacks() }
                 case .health:
                     try await raiseAlerts()
@@ -231,6 +233,7 @@ extension Exchange {
                 "trunks/\($0.id)", "The trunk \($0.name) is down",
                 $0.problem ?? "Its peer does not respond to SIP OPTIONS.")
         }
+        alerts += guards.alerts(in: plans.latest, now: services.now) + (await passwords.alerts(in: plans.latest))
         if let unreadable = try await SetAsideFiles(folder: folder, services: services).sweep() {
             alerts.append(unreadable)
         }

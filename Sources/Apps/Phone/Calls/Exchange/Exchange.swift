@@ -22,6 +22,8 @@ final class Exchange: Sendable {
         var numbers: [String: String] = [:]
         /// For each call, the caller's number with each outside number that it is forwarded to now.
         var forwards: [String: Set<[String?]>] = [:]
+        /// For each call, the call limit of each of its parties abroad.
+        var abroad: [String: [String]] = [:]
         /// The incoming channels that have no call yet, and have not hung up.
         var arriving: Set<String> = []
     }
@@ -37,6 +39,8 @@ final class Exchange: Sendable {
     let recordings: RecordingIntake
     let flows: FlowChannel
     let browsers: Browsers
+    let guards = CallGuards()
+    let passwords: PasswordGuard
     let externalDirectory: (any ExternalDirectory)?
     /// Reports what phones have done. A user's own commands use that user's token.
     let cluster: TandemClient
@@ -60,6 +64,7 @@ final class Exchange: Sendable {
         self.services = services
         self.folder = folder
         ari = ARIClient(port: folder.settings.ariPort, password: try folder.prepare())
+        passwords = PasswordGuard(folder, log: services.failures)
         plans = DialPlans(services)
         speaker = Speaker(services, folder: folder)
         flows = FlowChannel(services)
@@ -122,7 +127,7 @@ final class Exchange: Sendable {
         let session = CallSession(stored, in: self)
         let state = stored.state
         let isOpen = directory.withLock { all in
-            guard all.calls.count < max(Self.callLimit, folder.settings.partyLimit),
+            guard all.calls.count < max(Self.callLimit, folder.settings.partyLimit) || state.guest?.emergency != nil,
                 state.conversation.flatMap({ all.conversations[$0] }) == nil
             else {
                 return false
@@ -137,8 +142,8 @@ final class Exchange: Sendable {
     }
 
     /// Counts a channel against its trunk's limit. Returns false if the trunk is full.
-    func occupy(_ trunk: String, with channel: String) -> Bool {
-        let limit = plans.latest.trunks[trunk]?.maximumChannels
+    func occupy(_ trunk: String, with channel: String, isEmergency: Bool = false) -> Bool {
+        let limit = isEmergency ? nil : plans.latest.trunks[trunk]?.maximumChannels
         return directory.withLock { all in
             if let limit, all.trunks.values.count(where: { $0 == trunk }) >= limit { return false }
             all.trunks[channel] = trunk
@@ -197,6 +202,7 @@ extension Exchange.Directory {
             }
             numbers[old.id] = nil
             forwards[old.id] = nil
+            abroad[old.id] = nil
         }
         guard let state else { return }
         for party in state.parties.values where party.isLive {
@@ -205,6 +211,8 @@ extension Exchange.Directory {
         }
         if let conversation = state.conversation { conversations[conversation] = state.id }
         numbers[state.id] = state.customer.isUp ? state.customer.number : nil
+        let tolls = state.parties.values.filter(\.isLive).compactMap(\.toll).filter { $0.minutes != nil }
+        if !tolls.isEmpty { abroad[state.id] = tolls.map(\.limit) }
         let outside = state.parties.filter { $0.key != .customer && $0.value.isLive && $0.value.trunk != nil }
         if !outside.isEmpty { forwards[state.id] = Set(outside.values.map { [state.customer.number, $0.number] }) }
     }

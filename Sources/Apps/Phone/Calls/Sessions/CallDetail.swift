@@ -20,6 +20,8 @@ struct CallDetail: APIModel, VersionedFile, Equatable {
         "answeredAt": FieldRule(note: "When two people were first connected."),
         "users": FieldRule(note: "Everybody who took part, or whose phone or voicemail was called."),
         "result": FieldRule(note: "With selfService, the caller neither waited for a person nor reached one."),
+        "reason": FieldRule(note: "The carrier's response to the last call that failed, or the limit that applied."),
+        "sipStatus": FieldRule(note: "The status of that response."),
         "trunkSeconds": FieldRule(note: "The answered time of all legs over trunks, which carriers charge for."),
     ]
 
@@ -34,6 +36,8 @@ struct CallDetail: APIModel, VersionedFile, Equatable {
     var answeredAt: Date?
     var endedAt: Date?
     var result = Result.selfService
+    var reason: String?
+    var sipStatus: Int?
     var trunk: String?
     var trunkSeconds = 0.0
     var conversation: String?
@@ -74,6 +78,12 @@ struct CallMeter: Codable, Equatable, Sendable {
             detail.users.append(user)
         }
         meterTrunks(of: call, now: now)
+        if let ended = ([.customer, .guest] + call.candidates).lazy.compactMap({ call.parties[$0] }).first(where: {
+            !$0.isLive && $0.endReason != nil
+        }) {
+            detail.reason = ended.endReason
+            detail.sipStatus = ended.reason == nil ? ended.refusal?.status : nil
+        }
         guard detail.answeredAt == nil else { return }
         let called = isPlaced ? call.customer : layout.owner.flatMap { call.parties[.agent($0)] } ?? call.guest
         if let called, called.isUp, call.customer.isLive {

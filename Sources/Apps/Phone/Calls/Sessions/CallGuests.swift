@@ -22,9 +22,10 @@ enum CallGuests {
 
     /// Returns the party that a user wants to add to the call.
     static func invitee(
-        _ number: String, from divisions: [String], in session: isolated CallSession
+        _ number: String, by user: String, from divisions: [String], in session: isolated CallSession
     ) async throws -> Party {
         let plan = try await session.exchange.plans.current()
+        if let emergency = plan.emergencyCall(to: number, by: user, now: session.now) { return emergency }
         let destination = await session.exchange.permittedDestination(of: number, from: divisions, in: plan)
         if case .refused(let reason) = destination { throw Problem.invalid("/number", "cannot be called. \(reason)") }
         if case .user(let user, _) = destination, session.state.seat(ofUser: user) != nil {
@@ -55,9 +56,9 @@ enum CallGuests {
         if session.state.conversation == nil, !session.state.members.isEmpty, let inviter = session.state.inviter,
             let guest = session.state.guest,
             !guest.wasUp,
-            let failure = guest.failure
+            let failure = guest.failureText
         {
-            session.exchange.refreshPhone(of: inviter, notice: failure.text)
+            session.exchange.refreshPhone(of: inviter, notice: failure)
         }
         session.leaving += session.state.regroup(now: session.now)
         if let recorder = session.state.recorder, session.state.seat(ofUser: recorder) == nil {
@@ -92,13 +93,14 @@ enum CallGuests {
         await line.stopMusic()
         guard session.state.guest?.isUp != true else { return nil }
         defer { session.remove(.guest) }
-        return (session.state.guest?.failure ?? .failed).text
+        return session.state.guest?.failureText ?? Party.Failure.failed.text
     }
 
-    /// The cluster would refuse the transfer only after the number has answered. A colleague, who has a name, is always
-    /// allowed.
+    /// The cluster would refuse the transfer only after the number has answered. A colleague, who has a name, and an
+    /// emergency number are always allowed.
     static func requireTransferable(_ guest: Party?, in session: isolated CallSession) async throws {
-        guard let guest, guest.user == nil, guest.name == nil, try await !isRecordedAsTransfer(guest, in: session)
+        guard let guest, guest.user == nil, guest.name == nil, guest.emergency == nil,
+            try await !isRecordedAsTransfer(guest, in: session)
         else { return }
         throw Problem.invalid("/number", "is not among the numbers that the queue allows for transfers")
     }

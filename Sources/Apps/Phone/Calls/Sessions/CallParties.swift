@@ -12,6 +12,7 @@ final class CallParties {
     private static let browserWait: TimeInterval = 6
     private static let reloadWait: TimeInterval = 15
     private static let ringSeconds = 45
+    private static let emergencyRingSeconds = 600
     /// A trunk that does not respond is given up a little before this.
     private static let trunkWait: TimeInterval = 9
     /// An agent who has accepted in the desktop gets this long to pick up the desk phone.
@@ -23,15 +24,26 @@ final class CallParties {
     /// The command for the latest press of a desk phone's hold key.
     private var holdKey: Task<Void, Never>?
     private var isRingingBack = false
+    private var hasSentProgress = false
+    /// Wakes the call for its turn on a trunk.
+    private var alarm: (time: ContinuousClock.Instant, task: Task<Void, Never>)?
 
     func handle(_ event: ARIEvent, of channel: String, in session: isolated CallSession) async {
+        if case .left = event { await session.referral.finishStarting(in: session) }
         guard let seat = session.state.seat(ofChannel: channel), let party = session.state.parties[seat] else { return }
         switch event {
         case .entered(_, let arguments) where arguments.first == "heard":
             session.detector.didReturn(with: Array(arguments.dropFirst()), in: session)
         case .entered where !party.isUp: answered(seat, in: session)
-        case .left: ended(seat, on: channel, sipStatus: nil, in: session)
-        case .destroyed(_, let status): ended(seat, on: channel, sipStatus: status, in: session)
+        case .left: ended(seat, on: channel, refusal: nil, in: session)
+        case .destroyed(_, let status, let reason):
+            ended(seat, on: channel, refusal: status.map { CarrierRefusal(status: $0, reason: reason) }, in: session)
+        case .progressed(_, let hasMedia) where party.trunk != nil:
+            if !hasMedia { session.state.parties[seat]?.hasRung = true }
+            if hasMedia || party.hasEarlyMedia != nil { session.state.parties[seat]?.hasEarlyMedia = hasMedia }
+        case .transferRequested(_, let request):
+            // A phone holds its call just before.
+            session.referral.start(request, from: channel, after: holdKey, in: session)
         case .keyPressed(_, let key) where seat == .customer: await session.dialogue.line?.press(key)
         case .playbackFinished(_, let playback, let isFailure):
             await session.dialogue.line?.didFinish(playback, isFailure: isFailure)
@@ -50,15 +62,24 @@ final class CallParties {
         }
     }
 
-    private func ended(_ seat: Seat, on channel: String, sipStatus: Int?, in session: isolated CallSession) {
+    private func ended(_ seat: Seat, on channel: String, refusal: CarrierRefusal?, in session: isolated CallSession) {
         guard let party = session.state.parties[seat], party.phase == .ringing, channel.hasPrefix(session.id) else {
             return session.state.parties[seat]?.enter(.gone, now: session.now) ?? ()
         }
-        var failure = Party.Failure(status: sipStatus ?? 0)
-        // A campaign's call that may have rung is not repeated on another trunk.
-        if failure == nil, seat == .customer, session.stored.campaign != nil, session.now > party.since + Self.trunkWait
-        {
-            failure = sipStatus == 408 ? .noAnswer : .failed
+        let isForRate = refusal.map { TrunkAdmission.learn(from: $0, to: seat, in: session) } == true
+        var failure = isForRate ? nil : Party.Failure(status: refusal?.status ?? 0)
+        if party.emergency != nil, !party.trunks.isEmpty { failure = nil }
+        if failure == nil, seat == .customer, session.stored.campaign != nil {
+            if party.hasRung == true || session.now > party.since + Self.trunkWait {
+                // A campaign's call that may have rung is not repeated on another trunk.
+                failure = refusal?.status == 408 ? .noAnswer : .failed
+            } else if refusal != nil {
+                session.stored.campaign?.progress.legs -= 1
+                // The checks are repeated after the wait.
+                if isForRate, session.state.customer.trunks.isEmpty == false {
+                    session.stored.campaign?.progress.isCleared = false
+                }
+            }
         }
         if let failure {
             session.state.parties[seat]?.enter(.gone, because: failure, now: session.now)
@@ -76,6 +97,9 @@ final class CallParties {
 
     private func answered(_ seat: Seat, in session: isolated CallSession) {
         session.state.parties[seat]?.enter(.up, now: session.now)
+        if let trunk = session.state.parties[seat]?.trunk {
+            session.exchange.guards.note(nil, on: trunk, now: session.now)
+        }
         guard seat == .customer, session.state.conversation != nil, session.state.recording == .on,
             session.state.direction != .inbound
         else {
@@ -126,7 +150,10 @@ final class CallParties {
         }
         guard session.state.direction == .inbound || session.state.task != nil || session.state.guest?.isUp == true
         else {
-            if session.state.guest?.phase == .ringing, !isRingingBack {
+            if session.layout.earlyMedia != nil, !hasSentProgress {
+                hasSentProgress = true
+                try await session.exchange.ari.sendIfPresent("POST", "channels/\(channel)/progress")
+            } else if session.state.guest?.phase == .ringing, !isRingingBack, !hasSentProgress {
                 isRingingBack = true
                 try await session.exchange.ari.sendIfPresent("POST", "channels/\(channel)/ring")
             }
@@ -145,7 +172,9 @@ final class CallParties {
         {
             session.state.parties[seat]?.enter(.gone, because: .noAnswer, now: session.now)
         }
+        TrunkAdmission.endIfTooLong(seat, in: session)
         guard party.phase == .new else { return }
+        EmergencyAlerts.raise(for: seat, in: session)
         // Nobody is called before the user who calls is on the line.
         let isCallerWaiting =
             session.state.customer.isUp || session.state.customer.channel?.hasPrefix(session.id) == false
@@ -154,6 +183,10 @@ final class CallParties {
             guard let owner = session.routing?.owner, session.state.parties[.agent(owner)]?.isUp == true else { return }
             let isOnLine = session.exchange.directory.withLock { $0.numbers.values.contains(party.number ?? "") }
             if isOnLine, session.state.direction == .callback, age < Self.hangUpWait { return }
+        }
+        if party.user == nil {
+            guard TrunkAdmission.passesLimit(seat, in: session), TrunkAdmission.hasTurn(seat, for: nil, in: session)
+            else { return }
         }
         if seat == .customer, await !CampaignTracker.clear(in: session) { return }
         guard let user = party.user else { return try await dialOutside(seat, in: session) }
@@ -169,7 +202,8 @@ final class CallParties {
             if attach(channel, to: seat, in: session) { return }
         } else if let phone = session.exchange.plans.latest.phone(of: user), !party.wasUp {
             return try await originate(
-                "PJSIP/\(phone)", for: seat, callerID: shownNumber(to: seat, in: session), trunk: nil, in: session)
+                "PJSIP/\(phone)", for: seat, callerID: shownParty(to: seat, in: session)?.number, trunk: nil,
+                in: session)
         }
         if isCalled || age > (party.wasUp ? Self.reloadWait : Self.browserWait) {
             session.state.parties[seat]?.enter(.gone, because: .failed, now: session.now)
@@ -177,19 +211,20 @@ final class CallParties {
     }
 
     private func ringSeconds(of seat: Seat, in session: isolated CallSession) -> Int {
-        (seat == .customer
+        if session.state.parties[seat]?.emergency != nil { return Self.emergencyRingSeconds }
+        return
+            (seat == .customer
             ? session.stored.campaign?.ringSeconds
             : session.state.candidates.contains(seat) ? session.state.guest?.hunt?.seconds : nil)
             ?? Self.ringSeconds
     }
 
-    /// The number of the party whom this one is to talk with. In a call without a conversation, a consulted party sees
-    /// the user's.
-    private func shownNumber(to seat: Seat, in session: isolated CallSession) -> String? {
+    /// The party whom this one is to talk with. In a call without a conversation, a consulted party sees the user.
+    private func shownParty(to seat: Seat, in session: isolated CallSession) -> Party? {
         let inviter =
             session.state.conversation == nil && session.state.guestRole == .consult
             ? session.state.inviter.flatMap(session.state.seat(ofUser:)) : nil
-        return session.state.parties[seat == .customer ? .guest : inviter ?? .customer]?.number
+        return session.state.parties[seat == .customer ? .guest : inviter ?? .customer]
     }
 
     /// Returns false if another call uses the browser.
@@ -205,31 +240,49 @@ final class CallParties {
         guard let party = session.state.parties[seat], let number = party.number, let name = party.trunks.first else {
             return session.state.parties[seat]?.enter(.gone, because: .failed, now: session.now) ?? ()
         }
-        if session.state.isCalled(seat), session.state.customer.trunk != nil,
+        if session.state.isCalled(seat), session.state.customer.trunk != nil, party.emergency == nil,
             !session.exchange.mayForward(session.state, to: number)
         {
             return session.state.parties[seat]?.enter(.gone, because: .busy, now: session.now) ?? ()
         }
+        guard TrunkAdmission.hasTurn(seat, for: nextChannel(in: session), in: session) else { return }
         session.state.parties[seat]?.trunks.removeFirst()
         guard let trunk = session.exchange.plans.latest.trunks[name] else { return }
-        var callerID = session.state.ownNumber.flatMap { $0.hasPrefix("+") ? $0 : nil } ?? trunk.callerId
-        if trunk.passesCallerId, seat != .customer { callerID = shownNumber(to: seat, in: session) ?? callerID }
+        let shown = CallerPresentation(to: seat, from: shownParty(to: seat, in: session), in: session.state, on: trunk)
         let dialing = trunk.dialing(
-            name, number: number, callerID: callerID, callerName: session.stored.campaign?.callerName,
+            name, number: number, callerID: shown.callerID, callerName: session.stored.campaign?.callerName,
             country: session.exchange.plans.latest.country)
         try await originate(
-            dialing.endpoint, for: seat, callerID: dialing.callerID, trunk: name, variables: dialing.variables,
-            in: session)
+            dialing.endpoint, for: seat, callerID: dialing.callerID, trunk: name,
+            variables: dialing.variables.merging(shown.variables) { $1 }, in: session)
+    }
+
+    /// Asterisk refuses an id that is the start of another.
+    private func nextChannel(in session: isolated CallSession) -> String {
+        "\(session.id).\(session.stored.serial + 1).leg"
+    }
+
+    func wake(_ session: isolated CallSession, after seconds: TimeInterval) {
+        let time = ContinuousClock.now + .seconds(seconds)
+        if let alarm, alarm.time > .now, alarm.time <= time { return }
+        alarm?.task.cancel()
+        let task = Task { if (try? await Task.sleep(until: time)) != nil { session.wake() } }
+        alarm = (time, task)
     }
 
     private func originate(
         _ endpoint: String, for seat: Seat, callerID: String?, trunk: String?, variables: [String: String] = [:],
         in session: isolated CallSession
     ) async throws {
+        let channel = nextChannel(in: session)
         session.stored.serial += 1
-        // Asterisk refuses an id that is the start of another.
-        let channel = "\(session.id).\(session.stored.serial).leg"
-        guard trunk.map({ session.exchange.occupy($0, with: channel) }) != false else { return }
+        let isEmergency = session.state.parties[seat]?.emergency != nil
+        guard trunk.map({ session.exchange.occupy($0, with: channel, isEmergency: isEmergency) }) != false else {
+            return
+        }
+        session.state.parties[seat]?.hasRung = nil
+        session.state.parties[seat]?.hasEarlyMedia = nil
+        session.state.parties[seat]?.reason = nil
         session.state.parties[seat]?.channel = channel
         session.state.parties[seat]?.trunk = trunk
         session.state.parties[seat]?.enter(.ringing, now: session.now)

@@ -31,6 +31,7 @@ struct CallRecord: APIModel, Equatable {
         "number": FieldRule(note: "The customer's."),
         "ownNumber": FieldRule(note: "The dialled number, or the caller ID."),
         "failure": FieldRule(note: "Why the customer was not reached: busy, noAnswer, wrongNumber or failed."),
+        "reason": FieldRule(note: "The carrier's response to that call, or the limit that stopped it."),
         "attributes": FieldRule(note: "Those that secure flows have set."),
         "authentication": FieldRule(
             note: "The last values of the authenticate step's attributes, without the customer's."),
@@ -48,6 +49,7 @@ struct CallRecord: APIModel, Equatable {
     var ownNumber: String?
     var trunk: String?
     var failure: String?
+    var reason: String?
     var recording = CallState.Recording.off
     var segments: [CallSegment] = []
     var participants: [CallParticipant] = []
@@ -94,5 +96,6 @@ struct CallRecord: APIModel, Equatable {
         update(call, CallLayout(call, nil), known, now: now)
         endedAt = now
         failure = call.customer.wasUp ? nil : call.customer.failure?.rawValue
+        reason = call.customer.endReason
     }
 }

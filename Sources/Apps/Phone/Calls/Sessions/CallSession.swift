@@ -23,6 +23,7 @@ actor CallSession {
     let parties = CallParties()
     let dialogue = CallerDialogue()
     let transcriber = CallTranscriber()
+    let referral = CallReferral()
     let detector = MachineDetector()
     private let views = CallViews()
     var stored: StoredCall {
@@ -134,6 +135,7 @@ actor CallSession {
             CallGuests.settleSeats(in: self)
             try await parties.connectAll(in: self)
             CampaignTracker.noteProgress(in: self)
+            await referral.report(in: self)
             try await CallMedia.apply(in: self)
         } catch {
             exchange.report("a call could not be changed in Asterisk", error)
@@ -172,13 +174,14 @@ actor CallSession {
     /// Hangs up every party, and forgets the call.
     func close(cause: Int) async throws {
         let failure =
-            [.inbound, .campaign].contains(state.direction) ? nil : state.customer.failure ?? state.guest?.failure
+            [.inbound, .campaign].contains(state.direction)
+            ? nil : state.customer.failureText ?? state.guest?.failureText
         let callers =
             state.direction == .direct ? [state.customer.user] : [routing?.owner] + state.parties.values.map(\.user)
         if let failure, let user = callers.compactMap(\.self).first, state.guest?.wasUp != true,
             !state.customer.wasUp || state.direction == .direct
         {
-            exchange.refreshPhone(of: user, notice: stored.campaign?.progress.refusal ?? failure.text)
+            exchange.refreshPhone(of: user, notice: stored.campaign?.progress.refusal ?? failure)
         }
         let caller = state.customer.channel.flatMap { Browsers.isBrowser($0) ? nil : $0 }
         if let caller {

@@ -115,7 +115,7 @@ enum CallSteps {
         if let inviter, session.routing?.isHeld == true, session.state.guestRole != .conference {
             try? await ClusterReports.setHold(false, by: inviter, in: session)
         }
-        if let inviter, let failure = guest.failure { session.exchange.refreshPhone(of: inviter, notice: failure.text) }
+        if let inviter, let failure = guest.failureText { session.exchange.refreshPhone(of: inviter, notice: failure) }
         session.remove(.guest)
     }
 }

@@ -87,6 +87,16 @@ struct StoredCall: VersionedFile, Equatable, Sendable {
         }
         meter.detail.division = speech.division ?? people.flatMap(\.divisions).first { $0 != "*" } ?? ""
     }
+
+    /// A user's call to an emergency number; nil for any other call.
+    init?(emergencyFrom caller: Party, to number: String, in plan: DialPlan, now: Date) {
+        guard let user = caller.user, let called = plan.emergencyCall(to: number, by: user, now: now) else {
+            return nil
+        }
+        self.init(from: caller, to: .outside(called.number ?? "", plan: "", trunks: []), in: plan, now: now)
+        state.parties[.guest] = called
+    }
+
     /// The ids of its channels and bridges in Asterisk.
     var resources: [String] {
         let snoopers = recording?.part.tracks.map { "\(state.id).\($0.name)" } ?? []

@@ -14,6 +14,8 @@ package struct DeskPhone: ConfigurationKind {
             .identifier, note: "The phone rings while this user's browser phone is off.", references: "users"),
         "password": FieldRule(.text(12...200), isSecret: true), "transport": FieldRule(standard: "tls"),
         "srtp": FieldRule(title: "Encrypt audio (SRTP)", note: "Needs TLS.", standard: false),
+        "acceptsTransfers": FieldRule(
+            title: "Allow the transfer key (SIP REFER)", note: "The outbound routes apply.", standard: false),
     ]
 
     package let name: String
@@ -21,6 +23,7 @@ package struct DeskPhone: ConfigurationKind {
     let password: String?
     package let transport: SIPTransport
     let srtp: Bool
+    let acceptsTransfers: Bool?
 
     package func problems(checkedWith services: Services) async throws -> [FieldProblem] {
         var checks = KindChecks(services, division: nil)

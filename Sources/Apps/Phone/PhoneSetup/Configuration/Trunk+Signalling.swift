@@ -68,6 +68,9 @@ extension Trunk {
         )
     }
 
+    /// Returns the address of one of the centre's numbers at this peer.
+    package func uri(of number: String) -> String { "sip:\(number)@\(effectiveFromDomain ?? uriHost)" }
+
     /// Returns nil for a number that cannot be dialled without its calling code in that country.
     private func national(_ number: String, in country: String?) -> String? {
         guard number.hasPrefix("+"), let parsed = try? PhoneNumber(number) else { return nil }

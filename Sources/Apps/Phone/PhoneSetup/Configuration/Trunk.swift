@@ -80,6 +80,12 @@ package struct Trunk: ConfigurationKind {
             title: "Check health", note: "Sends OPTIONS every 30 seconds, and skips a trunk that does not respond.",
             standard: true),
         "maximumChannels": FieldRule(.integer(1...100_000), note: "Calls at once, in both directions."),
+        "callsPerSecond": FieldRule(
+            .integer(1...1_000), title: "New calls a second",
+            note: "Outgoing calls wait their turn. Without a value, they slow down when the carrier refuses them."),
+        "acceptsTransfers": FieldRule(
+            title: "Accept transfers (SIP REFER)", note: "For other phone systems. The outbound routes apply.",
+            standard: false),
         "codecs": FieldRule(standard: ["alaw", "ulaw"], count: 1...3, unique: ""),
         "callerId": FieldRule(.text(1...16), title: "Caller ID", note: "Shown if neither queue nor user has a number."),
         "passesCallerId": FieldRule(
@@ -130,6 +136,8 @@ package struct Trunk: ConfigurationKind {
     let registers: Bool
     package let checksHealth: Bool
     package let maximumChannels: Int?
+    package let callsPerSecond: Int?
+    let acceptsTransfers: Bool?
     let codecs: [Codec]
     package let callerId: String?
     package let passesCallerId: Bool

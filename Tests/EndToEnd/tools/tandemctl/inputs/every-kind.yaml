@@ -199,6 +199,10 @@ numberPlans:
   - {id: norway, name: Norway, pattern: '\+47[0-9]{8}'}
 outboundRoutes:
   - {id: norway, name: Norway, plans: [norway], trunks: [carrier]}
+callLimits:
+  - {id: all, name: Everyone, countries: [SE]}
+emergencyLocations:
+  - {id: oslo, name: Oslo, address: Storgata 1, numbers: ["112"], callerId: "+4721234567", trunks: [carrier], alertedUsers: [cleo]}
 phoneNumbers:
   - {id: hotline, name: Hotline, number: +4721234567, queue: east}
 deskPhones:

@@ -1,0 +1,70 @@
+import Alerts
+import AppCore
+import Asterisk
+import CallControl
+import Foundation
+import PhoneSetup
+
+extension PasswordThrottle: VersionedFile {
+    package static let version = 1
+}
+
+/// Applies the ``PasswordThrottle`` to Asterisk. Its state is in a file, so that it outlasts a restart.
+actor PasswordGuard {
+    private static let file = "passwords.json"
+    /// The addresses that the alert lists.
+    private static let listLimit = 10
+    /// Asterisk reloads all its endpoints with each change of the list.
+    private static let changeInterval = Duration.seconds(10)
+
+    private let folder: AsteriskFolder
+    private var throttle: PasswordThrottle
+    /// The addresses that Asterisk blocks; nil if they are not known.
+    private var blocked: [String]?
+    private var changedAt: ContinuousClock.Instant?
+
+    init(_ folder: AsteriskFolder, log: FailureLog) {
+        self.folder = folder
+        throttle = PasswordThrottle()
+        guard folder.names(in: .lib).contains(Self.file) else { return }
+        do { throttle = try folder.load(PasswordThrottle.self, from: .lib, Self.file).get() } catch {
+            log.report("the counts of wrong SIP passwords cannot be read, and start anew", error)
+        }
+    }
+
+    /// A trunk's addresses are never blocked, because a sender can forge the source of a UDP packet.
+    func update(through ari: ARIClient, plan: DialPlan, now: Date) async throws {
+        let log = SecurityLog(folder)
+        let before = throttle
+        throttle.expire(now: now)
+        for entry in try log.take() where IPNetwork(entry.address) != nil {
+            throttle.record(isRight: entry.isRight, from: entry.address, now: now)
+        }
+        if throttle != before { try folder.save(throttle, to: .lib, Self.file) }
+        let wanted = throttle.blocked.filter { !plan.isAddressOfTrunk($0) }
+        guard wanted != blocked, changedAt.map({ .now > $0 + Self.changeInterval }) ?? true else { return }
+        if blocked != nil { changedAt = .now }
+        blocked = nil
+        try await log.block(wanted, through: ari)
+        blocked = wanted
+    }
+
+    func alerts(in plan: DialPlan) -> [Alert] {
+        let blocked = Set(throttle.blocked.filter { !plan.isAddressOfTrunk($0) })
+        let minutes = Int(PasswordThrottle.period / 60)
+        let groups = [
+            ("blocked", blocked.sorted(), "They are blocked for \(minutes) minutes."),
+            (
+                "shared", throttle.offenders.filter { !blocked.contains($0) },
+                "They are not blocked, because working phones or trunks use them. Check the phones there."
+            ),
+        ]
+        return groups.filter { !$0.1.isEmpty }.map { key, addresses, effect in
+            let list = addresses.prefix(Self.listLimit).joined(separator: ", ")
+            return Alert(
+                key: "voice/passwords/\(key)", severity: .warning, title: "Wrong SIP passwords are being tried",
+                detail: "These addresses have sent \(PasswordThrottle.failureLimit) or more: \(list). \(effect)",
+                link: "/admin/telephony", audience: .permission(.readTelephony, division: nil))
+        }
+    }
+}
