@@ -38,7 +38,8 @@ struct MailIntake: Sendable {
         var message = mail.message(to: mailbox)
         message.answeredChat = try ChatMailID.chat(among: mail.parsed.references, from: message.from, services)
         message.isScanned = VirusScanner(services) != nil
-        message.threadKey = thread ?? mail.key
+        // The answers to one chat share a thread, which keeps them in order.
+        message.threadKey = thread ?? message.answeredChat.map { [from = message.from] in "\($0) \(from)" } ?? mail.key
         // An automatic response goes to the thread's customer, and can repeat the subject and text of this mail.
         if let thread, let customer = try await customer(ofThread: thread, context), customer != message.from {
             message.allowsAutomaticResponse = false
