@@ -4709,6 +4709,8 @@ export type NewTeamMessage = {
   text?: string | null;
 };
 
+export type NewTestCall = { number: string; trunk: string };
+
 export type NewTimeOff = {
   agent?: string | null;
   code?: string | null;
@@ -7199,6 +7201,24 @@ export type TelephonyProgram = { isUp: boolean; problem?: string | null; version
 
 export type TemplateChoice = { language: string; name: string; parameters?: Record<string, string> | null };
 
+export type TestCall = {
+  checks: TestCallCheck[];
+  id: string;
+  isLoop: boolean;
+  messages: TestCallMessage[];
+  number: string;
+  state: "running" | "passed" | "failed";
+  trunk: string;
+};
+
+export type TestCallCheck = {
+  detail?: string | null;
+  name: "outgoingCall" | "incomingCall" | "audioToCalled" | "audioToCaller" | "keys" | "hangUp";
+  result: "waiting" | "passed" | "failed" | "skipped";
+};
+
+export type TestCallMessage = { isSent: boolean; milliseconds: number; peer: string; text: string };
+
 export type ThreadingHours = {
   chat?: number | null;
   email?: number | null;
@@ -7642,6 +7662,28 @@ export type TrunkInput = {
 };
 
 export type TrunkList = { items: Trunk[]; nextCursor?: string | null };
+
+export type TrunkPreset = {
+  id: string;
+  name: string;
+  required: string[];
+  settings: TrunkPresetSettings;
+  steps: string[];
+};
+
+export type TrunkPresetList = { items: TrunkPreset[]; nextCursor?: string | null };
+
+export type TrunkPresetSettings = {
+  addresses: string[];
+  authentication: "digest" | "address";
+  codecs: ("ulaw" | "alaw" | "g722")[];
+  fromUser: "callerId" | "username";
+  host?: string | null;
+  identityHeader: "assertedIdentity" | "preferredIdentity" | "remotePartyId" | "omitted";
+  registers: boolean;
+  srtp: boolean;
+  transport: "tls" | "tcp" | "udp";
+};
 
 export type TwilioNumber = {
   accountSid: string;
@@ -9926,6 +9968,8 @@ export type Routes = {
     };
     "/telegram-bots/{id}": { request: { path: { id: string } }; response: TelegramBot };
     "/telephony/health": { request: unknown; response: TelephonyHealth };
+    "/telephony/test-calls/{id}": { request: { path: { id: string } }; response: TestCall };
+    "/telephony/trunk-presets": { request: unknown; response: TrunkPresetList };
     "/time-off-days": {
       request: { query?: { agent?: string; code?: string; days?: number; from?: string; unit?: string } };
       response: TimeOffDayList;
@@ -10864,6 +10908,7 @@ export type Routes = {
     };
     "/team-chats/{id}/messages": { request: { path: { id: string }; body: NewTeamMessage }; response: TeamMessage };
     "/telephony/dial-test": { request: { body: DialTest }; response: DialTestResult };
+    "/telephony/test-calls": { request: { body: NewTestCall }; response: TestCall };
     "/time-off-requests": { request: { body: NewTimeOff }; response: TimeOffRequest };
     "/time-off-requests/{id}/approve": { request: { path: { id: string }; body: TimeOffDecision }; response: TimeOffRequest };
     "/time-off-requests/{id}/cancel": { request: { path: { id: string } }; response: TimeOffRequest };
