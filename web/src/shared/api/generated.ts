@@ -929,7 +929,9 @@ export type CallDetail = {
   id: string;
   origin?: string | null;
   originUser?: string | null;
+  reason?: string | null;
   result: "answered" | "selfService" | "voicemail" | "missed" | "busy" | "failed";
+  sipStatus?: number | null;
   startedAt: string;
   trunk?: string | null;
   trunkSeconds: number;
@@ -948,6 +950,32 @@ export type CallHandling = {
   ringSeconds?: number | null;
   voicemail?: boolean | null;
 };
+
+export type CallLimit = {
+  allowsPremiumRate?: boolean | null;
+  callsAbroadAtOnce?: number | null;
+  callsAbroadPerHour?: number | null;
+  callsPerHour?: number | null;
+  countries?: string[] | null;
+  divisions?: string[] | null;
+  id: string;
+  minutesAbroad?: number | null;
+  name: string;
+};
+
+export type CallLimitInput = {
+  allowsPremiumRate?: boolean | null;
+  callsAbroadAtOnce?: number | null;
+  callsAbroadPerHour?: number | null;
+  callsPerHour?: number | null;
+  countries?: string[] | null;
+  divisions?: string[] | null;
+  id?: string | null;
+  minutesAbroad?: number | null;
+  name: string;
+};
+
+export type CallLimitList = { items: CallLimit[]; nextCursor?: string | null };
 
 export type CallParticipant = {
   joinedAt: string;
@@ -968,6 +996,7 @@ export type CallRecord = {
   number?: string | null;
   ownNumber?: string | null;
   participants: CallParticipant[];
+  reason?: string | null;
   recording: "off" | "on" | "paused" | "refused";
   segments: CallSegment[];
   startedAt: string;
@@ -2439,6 +2468,7 @@ export type DeliveryReport = {
 export type DeliveryResult = { state?: "pending" | "sent" | "delivered" | "read" | "failed" | null };
 
 export type DeskPhone = {
+  acceptsTransfers?: boolean | null;
   id: string;
   name: string;
   srtp?: boolean | null;
@@ -2447,6 +2477,7 @@ export type DeskPhone = {
 };
 
 export type DeskPhoneInput = {
+  acceptsTransfers?: boolean | null;
   id?: string | null;
   name: string;
   password?: string | null;
@@ -2578,6 +2609,32 @@ export type EmbeddedDesktopInput = {
 export type EmbeddedDesktopList = { items: EmbeddedDesktop[]; nextCursor?: string | null };
 
 export type Emergency = { action: ServiceLineAction; active: boolean };
+
+export type EmergencyLocation = {
+  address: string;
+  alertedUsers: string[];
+  callerId: string;
+  divisions?: string[] | null;
+  id: string;
+  name: string;
+  numbers: string[];
+  trunks: string[];
+  users?: string[] | null;
+};
+
+export type EmergencyLocationInput = {
+  address: string;
+  alertedUsers: string[];
+  callerId: string;
+  divisions?: string[] | null;
+  id?: string | null;
+  name: string;
+  numbers: string[];
+  trunks: string[];
+  users?: string[] | null;
+};
+
+export type EmergencyLocationList = { items: EmergencyLocation[]; nextCursor?: string | null };
 
 export type EmergencyStateInput = { active: boolean };
 
@@ -7595,11 +7652,13 @@ export type TriggerRunList = { items: TriggerRun[]; nextCursor?: string | null }
 export type TriggerRunSelection = { item?: string | null; run?: string | null; trigger?: string | null };
 
 export type Trunk = {
+  acceptsTransfers?: boolean | null;
   addresses?: string[] | null;
   authUsername?: string | null;
   authentication?: "digest" | "address" | null;
   callerId?: string | null;
   callerIdFormat?: "e164" | "digits" | "national" | null;
+  callsPerSecond?: number | null;
   checksHealth?: boolean | null;
   codecs?: ("ulaw" | "alaw" | "g722")[] | null;
   dialFormat?: "international" | "national" | null;
@@ -7628,11 +7687,13 @@ export type Trunk = {
 };
 
 export type TrunkInput = {
+  acceptsTransfers?: boolean | null;
   addresses?: string[] | null;
   authUsername?: string | null;
   authentication?: "digest" | "address" | null;
   callerId?: string | null;
   callerIdFormat?: "e164" | "digits" | "national" | null;
+  callsPerSecond?: number | null;
   checksHealth?: boolean | null;
   codecs?: ("ulaw" | "alaw" | "g722")[] | null;
   dialFormat?: "international" | "national" | null;
@@ -8876,6 +8937,11 @@ export type Routes = {
       };
       response: CallDetailList;
     };
+    "/call-limits": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: CallLimitList;
+    };
+    "/call-limits/{id}": { request: { path: { id: string } }; response: CallLimit };
     "/callable-times": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: CallableTimesList;
@@ -9362,6 +9428,11 @@ export type Routes = {
       response: EmbeddedDesktopList;
     };
     "/embedded-desktops/{id}": { request: { path: { id: string } }; response: EmbeddedDesktop };
+    "/emergency-locations": {
+      request: { query?: { cursor?: string; limit?: number; q?: string } };
+      response: EmergencyLocationList;
+    };
+    "/emergency-locations/{id}": { request: { path: { id: string } }; response: EmergencyLocation };
     "/erasure-participants": { request: unknown; response: ErasureParticipantList };
     "/erasure-participants/{id}/customers": {
       request: { path: { id: string }; query?: { cursor?: string; ids?: string } };
@@ -10981,6 +11052,7 @@ export type Routes = {
     "/bluesky-accounts/{id}": { request: { path: { id: string }; body: BlueskyAccountInput }; response: BlueskyAccount };
     "/bots/{id}": { request: { path: { id: string }; body: BotInput }; response: Bot };
     "/business-units/{id}": { request: { path: { id: string }; body: BusinessUnitInput }; response: BusinessUnit };
+    "/call-limits/{id}": { request: { path: { id: string }; body: CallLimitInput }; response: CallLimit };
     "/callable-times/{id}": { request: { path: { id: string }; body: CallableTimesInput }; response: CallableTimes };
     "/campaign-rule-sets/{id}": {
       request: { path: { id: string }; body: CampaignRuleSetInput };
@@ -11044,6 +11116,10 @@ export type Routes = {
     "/embedded-desktops/{id}": {
       request: { path: { id: string }; body: EmbeddedDesktopInput };
       response: EmbeddedDesktop;
+    };
+    "/emergency-locations/{id}": {
+      request: { path: { id: string }; body: EmergencyLocationInput };
+      response: EmergencyLocation;
     };
     "/erasure-participants/{id}": { request: { path: { id: string }; body?: EmptyInput }; response: ErasureParticipant };
     "/evaluation-forms/{id}": { request: { path: { id: string }; body: EvaluationFormInput }; response: EvaluationForm };
@@ -11252,6 +11328,7 @@ export type Routes = {
     "/bluesky-accounts/{id}": { request: { path: { id: string } }; response: undefined };
     "/bots/{id}": { request: { path: { id: string } }; response: undefined };
     "/business-units/{id}": { request: { path: { id: string } }; response: undefined };
+    "/call-limits/{id}": { request: { path: { id: string } }; response: undefined };
     "/callable-times/{id}": { request: { path: { id: string } }; response: undefined };
     "/callbacks/{id}": { request: { path: { id: string } }; response: Conversation };
     "/campaign-rule-sets/{id}": { request: { path: { id: string } }; response: undefined };
@@ -11288,6 +11365,7 @@ export type Routes = {
     "/do-not-contact-lists/{id}": { request: { path: { id: string } }; response: undefined };
     "/do-not-contact-lists/{id}/entries/{entry}": { request: { path: { entry: string; id: string } }; response: undefined };
     "/embedded-desktops/{id}": { request: { path: { id: string } }; response: undefined };
+    "/emergency-locations/{id}": { request: { path: { id: string } }; response: undefined };
     "/erasure-participants/{id}": { request: { path: { id: string } }; response: undefined };
     "/evaluation-forms/{id}": { request: { path: { id: string } }; response: undefined };
     "/evaluations/{id}": { request: { path: { id: string } }; response: undefined };
