@@ -160,11 +160,16 @@ package struct AsteriskFolder: Sendable {
         maximum_number_of_words=4
         """
 
-    private static func arrival(at pattern: String) -> String {
-        """
-        exten => \(pattern),1,Stasis(\(ARIClient.application),inbound,${CHANNEL(endpoint)},${CHANNEL(pjsip,secure)})
-         same => n,Hangup(42)
-        """
+    /// The last argument is 1 unless the call has arrived on the unencrypted port, whose address is empty for UDP on
+    /// all interfaces. `CHANNEL(pjsip,secure)` would describe the contact, which behind a proxy is another hop.
+    private func arrival(at pattern: String) -> String {
+        let port = ":\(settings.sip.port)"
+        let isEncrypted =
+            #"$["${CHANNEL(pjsip,local_addr)}" != "" & "${CHANNEL(pjsip,local_addr):-\#(port.count)}" != "\#(port)"]"#
+        return """
+            exten => \(pattern),1,Stasis(\(ARIClient.application),inbound,${CHANNEL(endpoint)},\(isEncrypted))
+             same => n,Hangup(42)
+            """
     }
 
     /// A call that arrives while the applications are down is refused with 503, so that the carrier tries elsewhere.
@@ -172,7 +177,7 @@ package struct AsteriskFolder: Sendable {
     private var dialPlan: String {
         """
         [\(Self.context)]
-        \(["_[+0-9*]!", "_[a-zA-Z_].", "s"].map(Self.arrival).joined(separator: "\n"))
+        \(["_[+0-9*]!", "_[a-zA-Z_].", "s"].map(arrival).joined(separator: "\n"))
         [\(Self.endedContext)]
         exten => s,1,GotoIf($["${HANGUPCAUSE_KEYS()}" = ""]?3)
          same => n,Set(\(Self.responseVariable)=${HANGUPCAUSE(${CHANNEL},tech)})

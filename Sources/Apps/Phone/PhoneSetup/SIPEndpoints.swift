@@ -74,13 +74,16 @@ package enum SIPEndpoints {
         // A random `line` parameter in the contact identifies calls from any of the carrier's servers. Only an access
         // list could restrict those to `addresses`.
         let usesLine = trunk.addresses.allSatisfy { IPNetwork($0) != nil }
+        // Asterisk registers again only if this section changes, so the endless retries vary with the credentials.
+        let credentials = "\(trunk.authUsername ?? "") \(trunk.password ?? "")"
+        let retries = 1_000_000 + credentials.utf8.reduce(0) { ($0 * 257 + Int($1)) % 999_983 }
         let options: Options = [
             ("server_uri", uri(trunk)), ("client_uri", "sip:\(address)"), ("outbound_auth", login(id, trunk)),
             ("outbound_proxy", proxy(trunk)), ("transport", trunk.transport.rawValue),
             ("contact_user", trunk.account?.user), ("line", usesLine ? "yes" : nil),
             ("endpoint", usesLine ? trunk.unchallengedEndpoint(id) : nil), ("expiration", "600"),
             ("max_random_initial_delay", "1"), ("retry_interval", "30"), ("forbidden_retry_interval", "300"),
-            ("fatal_retry_interval", "300"), ("max_retries", "1000000"),
+            ("fatal_retry_interval", "300"), ("max_retries", "\(retries)"),
         ]
         return section("trunk~\(id)", "registration", options)
     }

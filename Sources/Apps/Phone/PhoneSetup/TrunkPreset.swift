@@ -11,6 +11,7 @@ struct TrunkPreset: APIModel {
         var codecs: [Trunk.Codec] = [.ulaw, .alaw]
         var fromUser = Trunk.FromUser.callerId
         var identityHeader = Trunk.IdentityHeader.assertedIdentity
+        var callsPerSecond: Int?
         var addresses: [String] = []
     }
 
@@ -36,6 +37,7 @@ struct TrunkPreset: APIModel {
     private static let twilio = TrunkPreset(
         id: "twilio", name: "Twilio",
         settings: .init(
+            callsPerSecond: 1,
             addresses: [
                 "54.172.60.0/30", "54.244.51.0/30", "54.171.127.192/30", "35.156.191.128/30", "54.65.63.192/30",
                 "54.169.127.128/30", "54.252.254.64/30", "177.71.206.192/30",
@@ -46,7 +48,7 @@ struct TrunkPreset: APIModel {
             "Under Termination, choose a SIP URI and add a credential list. Here, enter that URI as the host, such as "
                 + "example.pstn.twilio.com, with the user name and password.",
             "Under Origination, add the URI sip:ADDRESS:5061;transport=tls with Tandem's public address.",
-            "Enter one of your Twilio numbers as the caller ID.",
+            "Enter one of your Twilio numbers as the caller ID, and your account's calls a second if you have more than 1.",
         ])
 
     private static let telnyx = TrunkPreset(
