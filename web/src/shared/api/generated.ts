@@ -7737,6 +7737,7 @@ export type TrunkPresetList = { items: TrunkPreset[]; nextCursor?: string | null
 export type TrunkPresetSettings = {
   addresses: string[];
   authentication: "digest" | "address";
+  callsPerSecond?: number | null;
   codecs: ("ulaw" | "alaw" | "g722")[];
   fromUser: "callerId" | "username";
   host?: string | null;
