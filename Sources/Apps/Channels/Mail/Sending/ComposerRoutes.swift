@@ -94,6 +94,7 @@ struct ComposerRoutes: Sendable {
     ) async throws -> NoContent {
         try await ComposerStore(database: call.services.database).save(
             draft.masked(call.services), of: reader.user.id, in: reader.conversation)
+        call.services.hub.publish(TabAudience(user: reader.user.id).signal(.mailDraft))
         return NoContent()
     }
 }

@@ -2,7 +2,7 @@ import JSONDocuments
 
 /// A frame that tells a browser tab to load something again.
 package enum TabHint: String, Choice {
-    case ready, reset, offline, alerts, teamChat, teamMeeting, phone, callHistory, voicemail
+    case ready, reset, offline, alerts, teamChat, teamMeeting, phone, callHistory, voicemail, mailDraft
     /// PostgreSQL has failed, or has returned.
     case degraded, recovered
 }
