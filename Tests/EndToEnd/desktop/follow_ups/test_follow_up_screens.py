@@ -7,11 +7,18 @@ from playwright.sync_api import expect
 
 from support.browser import assert_accessible
 from support.desktop_page import DesktopPage
-from support.follow_ups import standing
+from support.follow_ups import later, standing
 from support.providers.open_messaging import OpenMessaging
 from support.waiting import until_equal
 
 ZONE = "Asia/Tokyo"
+
+AGE_STORED_VALUES = """days => {
+    for (const key of Object.keys(localStorage).filter((name) => name.startsWith("tandem.desktop.v1/"))) {
+        const stored = JSON.parse(localStorage[key]);
+        localStorage[key] = JSON.stringify({ ...stored, savedAt: stored.savedAt - days * 86400000 });
+    }
+}"""
 
 
 def serve(centre, people, bridge):
@@ -62,6 +69,32 @@ def test_an_agent_snoozes_with_a_draft_lists_reschedules_and_gets_it_back(centre
         expect(page.get_by_text("Nothing is snoozed.")).to_be_visible()
         desktop.accept_offer()
         expect(desktop.conversation).to_contain_text("Back from its snooze, because the customer wrote.")
+        expect(desktop.composer).to_have_value("The depot says")
+
+
+def test_a_draft_lasts_as_long_as_its_snooze_and_expires_once_the_conversation_has_ended(centre, people):
+    with OpenMessaging(centre) as bridge:
+        desktop, _, kept = serve(centre, people, bridge)
+        page, until = desktop.page, later(centre.user("Sue Park", ["supervisor"]), days=80)
+
+        def leave(conversation, draft):
+            desktop.composer.fill(draft)
+            centre.admin.post(f"/conversations/{conversation}/snooze", {"until": until})
+            expect(desktop.work).to_have_count(0)
+
+        leave(kept, "The depot says")
+        bridge.write(bridge.new_customer(), "Where is my invoice?")
+        leave(ended := desktop.accept_offer(), "Our accounts team")
+        centre.admin.post(f"/conversations/{ended}/end")
+        centre.wait_for_state(ended, "ended")
+        assert "Our accounts team" in page.evaluate("JSON.stringify(localStorage)")
+
+        page.evaluate(AGE_STORED_VALUES, 60)
+        page.reload()
+
+        until_equal(lambda: "Our accounts team" in page.evaluate("JSON.stringify(localStorage)"), False)
+        centre.admin.post(f"/conversations/{kept}/wake")
+        assert desktop.accept_offer() == kept
         expect(desktop.composer).to_have_value("The depot says")
 
 

@@ -16,16 +16,24 @@ export class SavedValues<T> {
     this.prefix = `tandem.desktop.v1/${encodeURIComponent(user)}/${kind}/`;
   }
 
-  /** Returns all values by key, and deletes those that have expired or are unreadable. */
-  readAll(): Map<string, T> {
+  /**
+   * Returns all values by key, and deletes those that have expired or are unreadable. With `keepExpired` it returns the
+   * expired ones too, and the caller must write them again or delete them.
+   */
+  readAll({ keepExpired = false } = {}): Map<string, T> {
     const values = new Map<string, T>();
     const names = attempt(() => Object.keys(localStorage)) ?? [];
     for (const key of names.flatMap((name) => (name.startsWith(this.prefix) ? [name.slice(this.prefix.length)] : []))) {
-      const envelope = parse<T>(() => localStorage.getItem(this.prefix + key));
-      if (envelope?.value && Date.now() - envelope.savedAt < maxAgeMs) values.set(key, envelope.value);
+      const envelope = this.read(key);
+      if (envelope?.value && (keepExpired || isFresh(envelope))) values.set(key, envelope.value);
       else this.delete(key);
     }
     return values;
+  }
+
+  hasExpired(key: string): boolean {
+    const envelope = this.read(key);
+    return !!envelope && !isFresh(envelope);
   }
 
   /** Reports each value that another tab writes or deletes, and returns the function that stops it. */
@@ -45,6 +53,14 @@ export class SavedValues<T> {
   delete(key: string): void {
     attempt(() => localStorage.removeItem(this.prefix + key));
   }
+
+  private read(key: string): Envelope<T> | null | undefined {
+    return parse<T>(() => localStorage.getItem(this.prefix + key));
+  }
+}
+
+function isFresh({ savedAt }: Envelope<unknown>): boolean {
+  return Date.now() - savedAt < maxAgeMs;
 }
 
 function parse<T>(read: () => string | null): Envelope<T> | null | undefined {

@@ -81,6 +81,7 @@ export class Desktop {
     ];
     const poll = setInterval(() => this.poll(), pollMs);
     this.agent.start();
+    this.unsent.discardExpired();
     this.outbox.start();
     this.reloadAll();
     this.track();

@@ -20,7 +20,7 @@ export class Drafts {
     private readonly channelOf: (conversation: string) => ConversationChannel | undefined,
   ) {
     this.saved = new SavedValues(me, "draft");
-    for (const [id, draft] of this.saved.readAll()) {
+    for (const [id, draft] of this.saved.readAll({ keepExpired: true })) {
       this.stores.set(id, new Store<Draft>({ ...emptyDraft, ...draft, uploads: [], fileError: undefined }));
     }
   }
@@ -65,6 +65,18 @@ export class Drafts {
     this.stores.delete(conversation);
     this.editedElsewhere.delete(conversation);
     this.saved.delete(conversation);
+  }
+
+  /** Returns the conversations whose drafts have not changed for a week. */
+  expired(): string[] {
+    return [...this.stores.keys()].filter((conversation) => this.saved.hasExpired(conversation));
+  }
+
+  /** Keeps an expired draft for another week, or discards it. */
+  resolveExpired(conversation: string, isKept: boolean): void {
+    if (!this.saved.hasExpired(conversation)) return;
+    if (isKept) this.saved.write(conversation, this.of(conversation).get());
+    else this.discard(conversation);
   }
 
   /** Uploads files for the next reply, and returns those that were added. It continues in the background. */

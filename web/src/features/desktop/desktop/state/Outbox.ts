@@ -30,7 +30,7 @@ export class Outbox {
     private readonly find: (conversation: string) => LiveConversation | undefined,
   ) {
     this.saved = new SavedValues(me, "outbox");
-    const entries = [...this.saved.readAll().values()].sort((a, b) => a.createdAt - b.createdAt);
+    const entries = [...this.saved.readAll({ keepExpired: true }).values()].sort((a, b) => a.createdAt - b.createdAt);
     this.entries = new Store<readonly Outgoing[]>(entries);
   }
 
@@ -70,6 +70,19 @@ export class Outbox {
 
   of(conversation: string): Outgoing[] {
     return this.entries.get().filter((entry) => entry.conversation === conversation);
+  }
+
+  /** Returns the entries that have not changed for a week. */
+  expired(): Outgoing[] {
+    return this.entries.get().filter(({ key }) => this.saved.hasExpired(key));
+  }
+
+  /** Keeps a conversation's expired entries for another week, or removes them. */
+  resolveExpired(conversation: string, isKept: boolean): void {
+    for (const entry of this.expired().filter((each) => each.conversation === conversation)) {
+      if (isKept) this.saved.write(entry.key, entry);
+      else this.remove(entry.key);
+    }
   }
 
   /** Removes stalled entries that the thread shows to have arrived after all. */

@@ -1,4 +1,4 @@
-import { serverNow } from "../../../../shared/api";
+import { api, hasStatus, serverNow } from "../../../../shared/api";
 import { accountChannel, extensionOf } from "../../../../shared/channels";
 import { CaseDrafts } from "../../../../shared/workitem";
 import { channelRefusal, planReply } from "../channel/replying";
@@ -87,6 +87,23 @@ export class UnsentInput {
     this.timedOut.delete(id);
     CaseDrafts.of(this.me).discard(id);
     for (const { key, state } of this.outbox.of(id)) if (state !== "sending") this.outbox.remove(key);
+  }
+
+  /**
+   * Discards input that is a week old, unless its conversation is still the agent's: a snooze can last for months.
+   * If the server does not answer, the input stays until the next start.
+   */
+  async discardExpired(): Promise<void> {
+    const ids = new Set([...this.drafts.expired(), ...this.outbox.expired().map((entry) => entry.conversation)]);
+    for (const id of ids) {
+      const isKept = await api.get("/conversations/{id}", { path: { id } }).then(
+        ({ endedAt, owner, followUp }) => !endedAt && (owner ?? followUp?.agent) === this.me,
+        (error: unknown) => (hasStatus(error, 403, 404, 410) ? false : undefined),
+      );
+      if (isKept === undefined) continue;
+      this.drafts.resolveExpired(id, isKept);
+      this.outbox.resolveExpired(id, isKept);
+    }
   }
 
   private clearReply(id: string): void {
