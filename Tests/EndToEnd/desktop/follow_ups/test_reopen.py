@@ -2,10 +2,12 @@
 
 from support.api import pointers, refused
 from support.channels import ChannelAgent
-from support.follow_ups import snooze, standing
+from support.follow_ups import later, snooze, standing
+from support.journeys import QUEUE, Journey, chain, node
 from support.mail_replies import ZOE, orders_mailbox, serve
 from support.providers.open_messaging import OpenMessaging
 from support.report_api import wait_for_totals
+from support.report_work import arrive, finish, working_agent
 from support.waiting import until, until_equal
 
 mailbox = orders_mailbox()
@@ -26,8 +28,33 @@ def test_an_agent_reopens_what_they_handled_and_continues_the_thread(centre, mai
     assert mailbox.expect(1)[0]["In-Reply-To"] == question["Message-ID"]
     ann.end()
     supervisor = centre.user("Sue Park", ["supervisor"]).api
-    wait_for_totals(supervisor, "queues", offered=1, answered=1, handled=2)
+    wait_for_totals(supervisor, "queues", offered=1, answered=1, handled=2, handledAgain=1)
     wait_for_totals(supervisor, "outcomes", started=1, ended=1, reopened=0)
+
+
+def test_a_reopening_is_no_further_contact_of_the_customer_and_is_outbound_in_journeys(centre):
+    queue, email = centre.queue(), centre.email("zoe")
+    ann, zoe = working_agent(centre, "Ann Lee", queue), centre.customer("Zoe", emails=[email])
+    until(lambda: centre.admin.get("/customers", email=email)["items"], "the address to be known")
+    path = f"/conversations/{arrive(centre, queue, 'message', customer={'email': email})}"
+    finish(centre, ann, conversation := centre.accept(ann))
+
+    def facts():
+        found = centre.admin.get(f"/customers/{zoe}")["facts"]
+        return found["repeatContacts"], found["pendingInteractions"]
+
+    ann.api.post(f"{path}/reopen")
+    until_equal(facts, (1, 1))
+    centre.wait_for_state(conversation, "connected")
+    ann.api.post(f"{path}/snooze", {"until": later(ann, hours=1)})
+    centre.wait_for_state(conversation, "snoozed")
+    ann.api.post(f"{path}/wake")
+    centre.wait_for_state(conversation, "connected")
+    finish(centre, ann, conversation)
+
+    until_equal(facts, (1, 0))
+    waits = [node(QUEUE, direction=direction) for direction in ("inbound", "outbound", "outbound")]
+    until_equal(Journey(centre, chain(*waits)).counts, [1, 1, 1])
 
 
 def test_a_supervisor_reopens_for_the_last_agent_and_names_a_queue_if_its_own_is_gone(centre, other_centre, mailbox):

@@ -49,7 +49,7 @@ def test_a_snooze_frees_the_agent_and_returns_to_the_owner_as_the_same_contact(s
 
     until_equal(counted, counts)
     supervisor = centre.user("Sue Park", ["supervisor"]).api
-    wait_for_totals(supervisor, "queues", **counts)
+    wait_for_totals(supervisor, "queues", **counts, handledAgain=1)
     wait_for_totals(supervisor, "outcomes", started=1, ended=1, reopened=0)
 
 
@@ -64,6 +64,8 @@ def test_a_reply_wakes_it_and_the_queue_takes_it_if_the_owner_is_away(centre, ma
     assert bob.accept() == ann.conversation
     assert standing(centre, ann.conversation) == ("connected", bob.user.id, "reply")
     assert bob.messages()[-1]["text"] == "It has arrived broken."
+    bob.end()
+    wait_for_totals(centre.user("Sue Park", ["supervisor"]).api, "agents", handled=2, handledAgain=0)
 
 
 def test_a_busy_owner_is_waited_for_and_no_overflow_applies(stack, centre, mailbox):

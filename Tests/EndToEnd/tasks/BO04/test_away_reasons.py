@@ -95,9 +95,32 @@ def test_a_reason_must_exist_in_the_division_and_suit_the_presence(centre, other
 
     for reason in (foreign, "missing"):
         assert pointers(ann.api.request("PUT", f"{path}/away-reason", {"awayReason": reason})) == ["/awayReason"]
+    assert pointers(centre.admin.request("PUT", f"{path}/away-reason", {"awayReason": foreign})) == ["/awayReason"]
     refused(ben.api.request("PUT", f"{path}/away-reason", {"awayReason": own}), 403)
     available = {"presence": "available", "onQueue": False, "awayReason": own}
     assert pointers(ann.api.request("PUT", f"{path}/presence", available)) == ["/awayReason"]
 
     assert "awayReason" not in ann.api.get(path)
     assert foreign not in [reason["id"] for reason in ann.api.get("/away-reasons")["items"]]
+
+
+def test_live_and_reports_ignore_an_undefined_or_foreign_reason_from_the_presence_route(stack, centre, other_centre):
+    own = centre.create("away-reasons", "Doctor", division=centre.division)
+    foreign = other_centre.create("away-reasons", "Union meeting", division=other_centre.division)
+    sue = centre.user("Sue Park", ["supervisor"])
+    for name, reason in {"Ann": own, "Ben": foreign, "Cleo": "missing"}.items():
+        agent = centre.agent(name)
+        centre.connect(agent)
+        agent.api.put(f"/agents/{agent.id}/presence", {"presence": "away", "onQueue": False, "awayReason": reason})
+
+    def live():
+        return {row["name"]: (row["presence"], row.get("awayReason")) for row in sue.api.get("/wallboard")["agents"]}
+
+    def reported():
+        rows = all_rows(sue.api, "awayReasons", groupBy=["agent", "awayReason"])
+        return {row["key"]["agent"]: row["key"]["awayReason"] for row in rows}
+
+    stack.advance(minutes=5)
+
+    until_equal(live, {"Ann": ("away", own), "Ben": ("away", None), "Cleo": ("away", None)})
+    until_equal(reported, {centre.id("Ann"): own, centre.id("Ben"): "", centre.id("Cleo"): ""})

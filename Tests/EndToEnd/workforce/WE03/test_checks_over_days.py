@@ -9,7 +9,7 @@ from support.fixtures import own_stack
 from support.performance import inbox
 from support.report_api import wait_for_totals
 from support.report_work import arrive, finish
-from support.waiting import until_equal
+from support.waiting import until, until_equal
 
 stack = own_stack(test_clock=True)
 
@@ -110,6 +110,26 @@ def test_WE03_check_2_points_give_the_rank_and_equal_points_share_it(performance
     assert team.standings(profile, metric="handled") == expected
     seen_by_ben = ben.api.get(f"/gamification-profiles/{profile}/leaderboard")["standings"]
     assert [each["rank"] for each in seen_by_ben] == [1, 2, 2, 4]
+
+
+def test_reopening_a_conversation_neither_counts_again_nor_lowers_the_handle_time(stack, centre, performance, team):
+    ann = team.agent("Ann")
+    objectives = {
+        "handled": [{"atLeast": 2, "points": 20}, {"points": 10}],
+        "averageHandleSeconds": [{"atMost": 900, "points": 2}, {"points": 1}],
+    }
+    chat = team.start_chat(ann)
+    stack.advance(600)
+    team.end_chat(ann, chat)
+    ann.api.post(f"/conversations/{chat}/reopen")
+    centre.wait_for_state(chat, "connected")
+    stack.advance(600)
+    team.end_chat(ann, chat)
+
+    performance.profile(ann, objectives=objectives)
+
+    points = until(lambda: {entry["metric"]: entry["points"] for entry in scorecard(ann)["entries"]}, "the points")
+    assert points == {"handled": 10, "averageHandleSeconds": 1}
 
 
 def test_WE03_check_3_a_reset_clears_the_totals_and_is_audited(stack, performance, team):

@@ -5,6 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 from support.api import pointers
 from support.notifications import mailbox_fixture, number_fixture
 from support.quality import question
+from support.report_work import finish
 from support.survey_links import SurveyLink, survey_action
 from support.waiting import until, until_equal
 
@@ -104,3 +105,37 @@ def test_customers_who_are_unknown_recently_invited_or_opted_out_get_no_invitati
     assert quality.detail(repeated)["survey"]["omission"] == "The customer was invited less than 7 days ago."
     until_equal(lambda: quality.detail(refusing)["survey"].get("delivery"), "optedOut")
     assert sorted(each.sent.to for each in mail.expect(2)) == sorted([regular, last])
+
+
+def test_a_reopened_conversation_has_one_invitation_until_its_customer_returns(centre, quality, mail):
+    eve = quality.evaluator()
+    quality.policy(survey=survey_action(quality, mail), evaluation={"form": quality.form(), "evaluators": [eve.id]})
+    thread = {"mediaType": "message", "threadKey": "zoe", "customer": {"email": mail.new_customer()}}
+    conversation, ann = quality.play("Hello", **thread), quality.agent
+    path = f"/conversations/{conversation}"
+
+    def outcome(number):
+        """Returns the survey and the number of evaluations of the conversation's newest interaction."""
+        until_equal(lambda: len(centre.admin.get(f"{path}/quality-interactions")["items"]), number)
+        detail = quality.detail(quality.interaction(conversation))
+        survey = detail.get("survey")
+        return survey and survey.get("omission", "sent"), len(detail["evaluations"])
+
+    def reopen(*replies):
+        ann.api.post(f"{path}/reopen")
+        centre.wait_for_state(conversation, "connected")
+        for text in replies:
+            ann.api.post(f"{path}/messages", {"text": text})
+        finish(centre, ann, conversation)
+
+    omitted = "The conversation was reopened, and the customer has already been invited to rate it."
+    assert outcome(1) == ("sent", 1)
+    reopen("I forgot your voucher.")
+    assert outcome(2) == (omitted, 1)
+    reopen()
+    assert outcome(3) == (None, 0)
+    assert quality.play("Another question", **thread) == conversation
+    assert outcome(4) == ("sent", 1)
+    reopen("One more thing.")
+    assert outcome(5) == (omitted, 1)
+    assert len(mail.expect(2)) == 2

@@ -4,7 +4,9 @@ from datetime import datetime, timedelta
 
 import pytest
 
+from support.follow_ups import later
 from support.report_api import report
+from support.report_work import arrive, finish, working_agent
 from support.waiting import until, until_equal
 
 pytestmark = pytest.mark.moves_clock
@@ -33,6 +35,28 @@ def test_a_reforecast_scales_the_rest_of_today_once(workforce, centre):
     assert intraday()["required"][40] > before["required"][40]
     assert len(result["forecast"]["changes"]) == 1
     assert set(result["groups"][0]["offered"][96 * (day.weekday() + 1) :]) == {0, 5}
+
+
+def test_a_follow_up_is_demand_at_its_return_but_not_in_the_service_level(workforce, centre):
+    day, stack = workforce.today + timedelta(1), centre.stack
+    workforce.planning_group("Chats", mediaType="chat")
+    workforce.advance_to(workforce.at(day, "09:00"))
+    ann = working_agent(centre, "Ann", workforce.queue)
+    arrive(centre, workforce.queue)
+    conversation = centre.accept(ann)
+    ann.api.post(f"/conversations/{conversation}/snooze", {"until": later(ann, minutes=30)})
+    centre.wait_for_state(conversation, "snoozed")
+    stack.advance(minutes=30)
+    centre.accept(ann)
+    stack.advance(minutes=10)
+    finish(centre, ann, conversation)
+
+    def quarters(name):
+        return workforce.admin.get(f"/business-units/{workforce.unit}/intraday")["groups"][0][name][36:39]
+
+    until_equal(lambda: quarters("handled"), [1, 0, 1])
+    assert (quarters("offered"), quarters("rated"), quarters("inTarget")[2]) == ([1, 0, 1], [1, 0, 0], 0)
+    assert quarters("handleSeconds")[2] >= 600
 
 
 def test_adherence_counts_the_long_deviations_of_a_day_and_the_report_agrees(workforce, centre):
