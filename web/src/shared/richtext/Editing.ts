@@ -12,6 +12,7 @@ import { isEmpty, toHtml, toText } from "./serializing";
 import { t } from "./texts";
 import type { EditorHandle, EditorProps } from "./types";
 import { handleKey, handleText, run, shortcuts } from "./typing";
+import { withWordLists } from "./wordLists";
 
 /** Laying out a much longer text freezes the page for seconds. */
 const maxLength = 100_000;
@@ -47,7 +48,7 @@ export class Editing implements EditorHandle {
       handleDrop: (_, event) => this.drop(event),
       // ProseMirror would cancel Escape, which a dialog around the editor needs.
       handleDOMEvents: { beforeinput: takeHistoryInput, keydown: (_, { key }) => key === "Escape" },
-      transformPastedHTML: (html) => separateCells(withoutStyles(html)),
+      transformPastedHTML: (html) => withWordLists(separateCells(withoutStyles(html))),
       transformPasted: (slice) => this.pictures.admit(slice),
       clipboardTextParser: (text, position) => sliceOfText(text, position.marks()),
       clipboardTextSerializer: ({ content }) => content.textBetween(0, content.size, "\n", "\n"),

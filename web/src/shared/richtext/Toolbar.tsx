@@ -7,6 +7,7 @@ import bulletsIcon from "icons/list-ul.svg";
 import quoteIcon from "icons/quote.svg";
 import boldIcon from "icons/type-bold.svg";
 import italicIcon from "icons/type-italic.svg";
+import strikeIcon from "icons/type-strikethrough.svg";
 import underlineIcon from "icons/type-underline.svg";
 import type { Command } from "prosemirror-state";
 import { type KeyboardEvent, useRef, useState } from "react";
@@ -38,7 +39,7 @@ export function Toolbar({ editing }: { editing: Editing }) {
     run(editing.view, command);
     editing.focus();
   };
-  const mark = (name: "bold" | "italic" | "underline", icon: string): Tool => {
+  const mark = (name: "bold" | "italic" | "underline" | "strike", icon: string): Tool => {
     const isPressed = hasMark(state, marks[name]);
     return { label: t(name), icon, shortcut: shortcuts[name], isPressed, use: running(toggleMark(marks[name])) };
   };
@@ -49,6 +50,7 @@ export function Toolbar({ editing }: { editing: Editing }) {
     mark("bold", boldIcon),
     mark("italic", italicIcon),
     mark("underline", underlineIcon),
+    mark("strike", strikeIcon),
     list("bullets", bulletsIcon),
     list("numbers", numbersIcon),
     { label: t("quote"), icon: quoteIcon, isPressed: isInQuote(state), use: running(toggleQuote) },

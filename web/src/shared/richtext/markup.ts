@@ -13,10 +13,23 @@ export function spaced(text: string): string {
   return escaped(text).replace(/ (?= )/g, "\u00a0");
 }
 
+/** Returns whether the first letter of some markup's text is written from right to left. */
+function isRightToLeft(content: string): boolean {
+  const [letter = ""] = /\p{L}/u.exec(content.replace(/<[^>]*>|&\w+;/g, "")) ?? [];
+  return /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/.test(letter);
+}
+
+/** Wraps the markup of a list, an item or a quote, whose markers are on the side where its text begins. */
+export function blockMarkup(tag: string, content: string, start = 1): string {
+  const direction = tag !== "li" && isRightToLeft(content) ? ' dir="rtl"' : "";
+  return `<${tag}${direction}${start === 1 ? "" : ` start="${start}"`}>${content}</${tag}>`;
+}
+
 /** Wraps the markup of one line. An empty line needs a break to have a height. */
 export function lineMarkup(content: string): string {
   const end = content === "" || content.endsWith("<br>") ? "<br>" : "";
-  return `<div dir="auto">${content.replace(/^ /, "\u00a0")}${end}</div>`;
+  // Some mail programs ignore `auto`, so right to left is stated.
+  return `<div dir="${isRightToLeft(content) ? "rtl" : "auto"}">${content.replace(/^ /, "\u00a0")}${end}</div>`;
 }
 
 export function htmlOfText(text: string): string {
@@ -28,8 +41,10 @@ export function htmlOfText(text: string): string {
 export function htmlOfChatMarkup(text: string): string {
   const html = (node: MarkupNode): string => {
     if (typeof node === "string") return spaced(node);
-    const address = node.href ? ` href="${escaped(node.href)}"` : "";
-    return `<${node.tag}${address}>${node.children.map(html).join("")}</${node.tag}>`;
+    const content = node.children.map(html).join("");
+    if (node.tag === "ul" || node.tag === "ol") return blockMarkup(node.tag, content, node.start);
+    const tag = node.tag === "del" ? "s" : node.tag;
+    return `<${tag}${node.href ? ` href="${escaped(node.href)}"` : ""}>${content}</${tag}>`;
   };
   const blocks: { isList: boolean; html: string }[] = [];
   for (const node of parseChatMarkup(text.replace(/\r\n?/g, "\n"))) {

@@ -29,7 +29,13 @@ export const schema = new Schema({
       toDOM: () => ["blockquote", 0],
     },
     bullets: { content: "item+", group: "block", parseDOM: [{ tag: "ul" }], toDOM: () => ["ul", 0] },
-    numbers: { content: "item+", group: "block", parseDOM: [{ tag: "ol" }], toDOM: () => ["ol", 0] },
+    numbers: {
+      content: "item+",
+      group: "block",
+      attrs: { start: { default: 1 } },
+      parseDOM: [{ tag: "ol", getAttrs: listAttributes }],
+      toDOM: ({ attrs }) => ["ol", attrs, 0],
+    },
     item: { content: "line block*", defining: true, parseDOM: [{ tag: "li" }], toDOM: () => ["li", 0] },
     text: { group: "inline" },
     picture: {
@@ -60,6 +66,10 @@ export const schema = new Schema({
       parseDOM: [{ tag: "a[href]", getAttrs: linkAttributes }],
       toDOM: ({ attrs: { href = "" } }) => ["a", { href, title: href }, 0],
     },
+    strike: {
+      parseDOM: [{ tag: "s, del, strike" }, styled(/text-decoration[^;]*line-through/)],
+      toDOM: () => ["s", 0],
+    },
     bold: {
       // Google Docs wraps all that is copied in a `b` of normal weight.
       parseDOM: [
@@ -80,6 +90,10 @@ function innermost(element: HTMLElement) {
   return when(!element.querySelector(`${lineTags}, ul, ol, blockquote`));
 }
 
+function listAttributes(element: HTMLElement) {
+  return { start: Number(/^\d{1,6}$/.exec(element.getAttribute("start") ?? "")?.[0] ?? 1) };
+}
+
 function linkAttributes(element: HTMLElement) {
   const href = element.getAttribute("href")?.trim() ?? "";
   return linkAddress(href) === href && { href };
@@ -88,7 +102,7 @@ function linkAttributes(element: HTMLElement) {
 /** Parses in a document that has no window, where nothing runs or loads. */
 export function parseHtml(html: string): Node {
   const { body } = new DOMParser().parseFromString(separateCells(withoutStyles(html)), "text/html");
-  return Parser.fromSchema(schema).parse(body, { preserveWhitespace: html.startsWith('<div dir="auto">') });
+  return Parser.fromSchema(schema).parse(body, { preserveWhitespace: /^<div dir="(auto|rtl)">/.test(html) });
 }
 
 /** A table's row becomes a line, in which the cells need a gap. */
@@ -115,7 +129,7 @@ export function sliceOfMarkup(text: string, inherited: readonly Mark[]): Slice {
   for (const part of parseChatMarkup(text.replace(/\r\n?/g, "\n"))) {
     if (typeof part !== "string" && (part.tag === "ul" || part.tag === "ol")) {
       const items = part.children.map((item) => nodes.item.create(null, nodes.line.create(null, inlineOf(item, kept))));
-      blocks.push(nodes[part.tag === "ul" ? "bullets" : "numbers"].create(null, items));
+      blocks.push(nodes[part.tag === "ul" ? "bullets" : "numbers"].create({ start: part.start ?? 1 }, items));
       continue;
     }
     if (!Array.isArray(blocks.at(-1))) blocks.push([]);
@@ -129,8 +143,8 @@ export function sliceOfMarkup(text: string, inherited: readonly Mark[]): Slice {
 function inlineOf(part: MarkupNode, active: readonly Mark[]): Node[] {
   if (typeof part === "string") return part ? [schema.text(part, active)] : [];
   const { tag, href = "", children } = part;
-  const mark =
-    tag === "a" ? marks.link.create({ href }) : { strong: marks.bold, em: marks.italic }[tag as string]?.create();
+  const style = { strong: marks.bold, em: marks.italic, del: marks.strike }[tag as string];
+  const mark = tag === "a" ? marks.link.create({ href }) : style?.create();
   return children.flatMap((child) => inlineOf(child, mark?.addToSet(active) ?? active));
 }
 

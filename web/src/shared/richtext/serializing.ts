@@ -1,5 +1,5 @@
 import type { Mark, Node } from "prosemirror-model";
-import { escaped, lineMarkup, spaced } from "./markup";
+import { blockMarkup, escaped, lineMarkup, spaced } from "./markup";
 import { childrenOf, marks, nodes } from "./schema";
 
 /** Returns a picture's address for the HTML, or nothing while it is not stored. */
@@ -11,10 +11,13 @@ const tags: Record<string, string> = {
   numbers: "ol",
   item: "li",
   link: "a",
+  strike: "s",
   bold: "b",
   italic: "i",
   underline: "u",
 };
+
+const startOf = ({ attrs }: Node) => Number(attrs.start ?? 1);
 
 export function isEmpty(doc: Node): boolean {
   return doc.childCount === 1 && doc.firstChild?.type === nodes.line && doc.firstChild.childCount === 0;
@@ -37,8 +40,7 @@ export function toHtml(doc: Node, addressOf: AddressOf): string {
       .join("");
   const block = (node: Node): string => {
     if (node.isTextblock) return lineMarkup(inline(childrenOf(node), 0));
-    const tag = tags[node.type.name];
-    return `<${tag}>${childrenOf(node).map(block).join("")}</${tag}>`;
+    return blockMarkup(tags[node.type.name] ?? "", childrenOf(node).map(block).join(""), startOf(node));
   };
   return isEmpty(doc) ? "" : childrenOf(doc).map(block).join("");
 }
@@ -49,9 +51,13 @@ export function toText(doc: Node, addressOf: AddressOf): string {
     if (type !== nodes.picture) return text?.replaceAll("\u00a0", " ") ?? "\n";
     return addressOf(String(attrs.src)) ? `[${attrs.alt || "Picture"}]` : "";
   };
+  const struck = (children: Node[]) =>
+    runs(children, (node) => marks.strike.isInSet(node.marks))
+      .map(({ mark, run }) => (mark ? `~${run.map(leaf).join("")}~` : run.map(leaf).join("")))
+      .join("");
   const inline = (line: Node) =>
     runs(childrenOf(line), (node) => marks.link.isInSet(node.marks)).map(({ mark, run }) => {
-      const [label, href] = [run.map(leaf).join(""), String(mark?.attrs.href ?? "")];
+      const [label, href] = [struck(run), String(mark?.attrs.href ?? "")];
       const isShown = label.includes(".") && (href.endsWith(label) || href.endsWith(`${label}/`));
       return href.startsWith("http") && !isShown ? `${label} (${href})` : label;
     });
@@ -61,7 +67,7 @@ export function toText(doc: Node, addressOf: AddressOf): string {
     if (node.type === nodes.quote) return ["", ...parts.flat().map((line) => line && `> ${line}`), ""];
     if (node.type !== nodes.bullets && node.type !== nodes.numbers) return parts.flat();
     return parts.flatMap((item, index) => {
-      const marker = node.type === nodes.bullets ? "- " : `${index + 1}. `;
+      const marker = node.type === nodes.bullets ? "- " : `${startOf(node) + index}. `;
       return item.map((line, position) => line && (position === 0 ? marker : "   ") + line);
     });
   };

@@ -5,6 +5,7 @@ export const t = defineTexts({
   bold: "Bold",
   italic: "Italic",
   underline: "Underline",
+  strike: "Strikethrough",
   bullets: "Bulleted list",
   numbers: "Numbered list",
   quote: "Quote",

@@ -4,7 +4,7 @@ import { EditorState, TextSelection } from "prosemirror-state";
 import { forSeeds } from "../../testing/seeded";
 import * as commands from "../commands";
 import { history, maxUndoLevels, redo, separate, undo } from "../history";
-import { htmlOfText, linkAddress, withoutStyles } from "../markup";
+import { htmlOfChatMarkup, htmlOfText, linkAddress, withoutStyles } from "../markup";
 import { marks, nodes, schema, sliceOfMarkup, sliceOfText } from "../schema";
 import { toHtml, toText } from "../serializing";
 
@@ -116,6 +116,16 @@ test("a standard response gets its formatting, and its HTML stays text", () => {
       '<li><div><a href="https://shop.example/a">Two</a></div></li></ul><div>Bye</div>',
   );
   assert.equal(editor.text, "Hi <b>,\n\n- One\n- Two (https://shop.example/a)\nBye");
+});
+
+test("a response keeps its numbers, its crossed-out text and its direction, with and without the editor", () => {
+  const editor = new Editor();
+  const text = "Hi\n3. ~~49~~ 39\n4. Pay\nשלום\n- אחת\n- שתיים";
+  editor.paste(sliceOfMarkup(text, []));
+  assert.equal(editor.text, text.replaceAll("~~", "~"));
+  for (const html of [editor.html, htmlOfChatMarkup(text)]) {
+    assert.match(html, /<ol start="3"><li>(<div>)?<s>49<\/s> 39.*<div dir="rtl">שלום<\/div><ul dir="rtl">/);
+  }
 });
 
 test("plain text has the same HTML with and without the editor", () => {
