@@ -112,6 +112,15 @@ def test_an_agents_markup_is_rendered_and_the_copy_has_plain_text(start_chat):
     ]
 
 
+def test_markup_and_links_work_in_a_text_without_spaces(start_chat):
+    chat = start_chat()
+
+    chat.reply("请在**周五**之前查看[订单](https://shop.example/o/1)、或打开https://shop.example/help。谢谢")
+
+    expect(chat.widget.log.locator("strong")).to_have_text("周五")
+    expect(chat.widget.log.get_by_role("link")).to_have_text(["订单", "https://shop.example/help"])
+
+
 def test_an_emoji_is_inserted_at_the_cursor_by_keyboard(start_chat):
     widget = start_chat().widget
     widget.composer.fill("Thanks!")

@@ -25,12 +25,16 @@ const styles = [
 /** The longest styled span or link, in UTF-16 units. It keeps the time linear in the message's length. */
 const maxSpan = 1000;
 const link = /^\[([^[\]]+)\]\((https?:\/\/(?:[^\s()]|\([^\s()]*\))+)\)/;
-const address = /^(?:https?:\/\/|www\.)\S*[^\s*_~`]/i;
+const address =
+  /^(?:https?:\/\/|www\.)[^\s、。，：；！？（）「」『』【】《》]*[^\s、。，：；！？（）「」『』【】《》*_~`]/i;
 const listItem = /^(?:[-*]|(\d{1,3})\.) +(\S.*)$/;
 
 // A marker counts only at the edge of a word, so that 2*3*4, order_id and **** 4242 stay as typed.
 const mayPrecede = (character = " ") => /[\s([{"'“‘„«¿¡、。，：（「]/.test(character);
 const mayFollow = (character = " ") => /[\s)\]}"'”’“».,;:!?…、。，：！？）」]/.test(character);
+/** In Thai, Chinese, Japanese and Korean, a word can end anywhere. A single star there is a multiplication sign. */
+const isUnspaced = (character: string | undefined, text: string) =>
+  /[\u0e00-\u0eff\u3000-\u9fff\uac00-\ud7af\uff00-\uffef]/.test(character ?? "") && !/^(_|\*(?!\*))/.test(text);
 
 /** Parses bold, italics, strikethrough, code, links and lists. Everything else, HTML included, stays text. */
 export function parseChatMarkup(text: string): MarkupNode[] {
@@ -47,13 +51,16 @@ export function parseChatMarkup(text: string): MarkupNode[] {
   return nodes.filter((node) => node !== "");
 }
 
-/** Returns the text without its markers, for previews and notifications. */
+/** Returns the text without its markers, for previews and copies. Crossed-out text keeps one, or it would read as valid. */
 export function withoutChatMarkup(text: string): string {
-  const textOf = (nodes: MarkupNode[]): string =>
-    nodes.map((node) => (typeof node === "string" ? node : textOf(node.children))).join("");
+  const textOf = (node: MarkupNode): string => {
+    if (typeof node === "string") return node;
+    const content = node.children.map(textOf).join("");
+    return node.tag === "del" ? `~${content}~` : content;
+  };
   return text
     .split("\n")
-    .map((line) => textOf(parseLine(line)))
+    .map((line) => parseLine(line).map(textOf).join(""))
     .join("\n");
 }
 
@@ -80,7 +87,8 @@ function parseLine(line: string, open: readonly string[] = []): MarkupNode[] {
     }
   };
   for (let at = 0; at < line.length; ) {
-    const rest = mayPrecede(line[at - 1]) ? line.slice(at, at + maxSpan) : "";
+    const isAtWord = mayPrecede(line[at - 1]) || isUnspaced(line[at - 1], line.slice(at, at + 2));
+    const rest = isAtWord ? line.slice(at, at + maxSpan) : "";
     const span = rest && spanAt(rest, open);
     if (!span) {
       at += address.exec(rest)?.[0]?.length ?? 1;
@@ -104,7 +112,8 @@ function spanAt(text: string, open: readonly string[]): { element: MarkupElement
   const isEdge = (character = " ") => !/\s/.test(character) && character !== marker[0];
   if (!isEdge(text[marker.length])) return undefined;
   for (let end = text.indexOf(marker, marker.length); end > 0; end = text.indexOf(marker, end + 1)) {
-    if (!isEdge(text[end - 1]) || !mayFollow(text[end + marker.length])) continue;
+    const next = text[end + marker.length];
+    if (!isEdge(text[end - 1]) || !(mayFollow(next) || isUnspaced(next, marker))) continue;
     const inside = text.slice(marker.length, end);
     const children = tag === "code" ? [inside] : parseLine(inside, [...open, tag]);
     return { element: { tag, children }, length: end + marker.length };

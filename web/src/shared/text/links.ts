@@ -3,8 +3,11 @@ export interface TextPart {
   href?: string;
 }
 
-/** Control and formatting characters end a link, because they can make it look like another address. */
-const candidates = /\b(?:https?:\/\/|www\.)[^\s<>"\p{Cc}\p{Cf}]+/giu;
+/**
+ * Control and formatting characters end a link, because they can make it look like another address. So does Chinese and
+ * Japanese punctuation, which has no space after it.
+ */
+const candidates = /\b(?:https?:\/\/|www\.)[^\s<>"\p{Cc}\p{Cf}、。，：；！？（）「」『』【】《》]+/giu;
 const openingBracket: Record<string, string> = { ")": "(", "]": "[", "}": "{" };
 const maxLinkLength = 2048;
 
@@ -25,7 +28,7 @@ function withoutTrailingPunctuation(candidate: string): string {
     const last = link.slice(-1);
     const opening = openingBracket[last];
     const isUnbalanced = opening !== undefined && link.split(last).length > link.split(opening).length;
-    if (!isUnbalanced && !/[.,;:!?'’”…。]/.test(last)) return link;
+    if (!isUnbalanced && !/[.,;:!?'’”…]/.test(last)) return link;
     link = link.slice(0, -1);
   }
 }

@@ -22,7 +22,14 @@ test("styles, links and lists become elements", () => {
     shown("Do:\n1. Pack\n2. **Send**\nThanks\n\nAnn"),
     "Do:<ol><li>Pack</><li><strong>Send</></></>Thanks\n\nAnn",
   );
-  assert.equal(withoutChatMarkup("- **a**\n- [b](https://a.example)"), "- a\n- b");
+  assert.equal(withoutChatMarkup("- **a** ~~9~~\n- [b](https://a.example)"), "- a ~9~\n- b");
+});
+
+test("markup and addresses need no spaces in scripts that have none", () => {
+  assert.equal(
+    shown("请看https://a.example/b，**周五**前填[表](https://a.example/c)。**환불**을 长*宽*高"),
+    "请看<a https://a.example/b>https://a.example/b</>，<strong>周五</>前填<a https://a.example/c>表</>。<strong>환불</>을 长*宽*高",
+  );
 });
 
 test("text that only resembles markup stays as typed", () => {
