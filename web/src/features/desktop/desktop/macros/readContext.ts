@@ -29,8 +29,7 @@ export async function readContext(
     values: placeholderValues(data, agentName),
     responses: new Map(responses),
     labels: namesOf(labels),
-    queues: namesOf(targets?.queues),
-    agents: namesOf(targets?.agents),
+    targets,
     codes: namesOf(codes?.items),
   };
 }

@@ -1,5 +1,6 @@
-import type { Macro, MacroAction } from "../../../../shared/api/generated";
+import type { Macro, MacroAction, TransferTargets } from "../../../../shared/api/generated";
 import { fillPlaceholders, firstPlaceholder } from "../model/placeholders";
+import { takesOffers } from "../model/presence";
 import { t } from "./texts";
 
 /** An action as it will run in one conversation. The wrap-up of an `end` is a step of its own, which can fail alone. */
@@ -21,8 +22,7 @@ export interface MacroContext {
   values: ReadonlyMap<string, string>;
   responses: ReadonlyMap<string, string>;
   labels: ReadonlyMap<string, string>;
-  queues: ReadonlyMap<string, string>;
-  agents: ReadonlyMap<string, string>;
+  targets?: TransferTargets;
   /** Those of the conversation's queue. */
   codes: ReadonlyMap<string, string>;
 }
@@ -40,13 +40,20 @@ export function planSteps({ actions }: Pick<Macro, "actions">, context: MacroCon
       step.text = fillPlaceholders(template ?? "", context.values);
     }
     if (labels) step.name = labels.map((id) => context.labels.get(id) ?? id).join(", ");
-    if (queue) step.name = context.queues.get(queue) ?? queue;
-    if (agent) step.name = context.agents.get(agent) ?? agent;
+    if (queue || agent) return [{ ...step, ...targetOf(action, context.targets) }];
     if (!wrapUpCode) return [step];
     const code = context.codes.get(wrapUpCode);
     const obstacle = code ? undefined : t("codeMissing");
     return [step, { type: "wrapUp", wrapUpCode, name: code ?? wrapUpCode, isChosen: true, obstacle }];
   });
+}
+
+/** A transfer is the last step, so its refusal would come after the reply that announces it. */
+function targetOf({ queue, agent }: MacroAction, targets?: TransferTargets): Pick<Step, "name" | "obstacle"> {
+  const colleague = targets?.agents.find(({ id }) => id === agent);
+  const name = (colleague ?? targets?.queues.find(({ id }) => id === queue))?.name;
+  if (!name) return { name: queue ?? agent ?? "", obstacle: targets?.more ? undefined : t("targetMissing") };
+  return { name, obstacle: colleague && !takesOffers(colleague) ? t("targetAway", { name }) : undefined };
 }
 
 /** Returns why a step's text cannot be used. An inserted text may keep placeholders, because the agent edits it. */

@@ -42,6 +42,8 @@ export const t = defineTexts({
   notForItems: "A work item is completed with its own button.",
   onlyWritten: "Calls and work items cannot be snoozed.",
   codeMissing: "This queue does not have the wrap-up code.",
+  targetMissing: "This conversation cannot be transferred there. Ask a supervisor to correct the macro.",
+  targetAway: "{name} is not on queue. Leave this action out, or run the macro later.",
   needsEnd: "The conversation has to end first.",
   stillSending: "The text is still being sent. Running it again does not send it twice.",
 } as const);

@@ -2,13 +2,11 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { planSteps, textObstacle } from "../macros/steps";
 
-const none = new Map();
 const context = {
   values: new Map([["customer.firstName", "{{agent.name}}"]]),
   responses: new Map([["thanks", "Thanks, {{customer.firstName}}. Order {{attributes.order}}"]]),
   labels: new Map([["vip", "VIP"]]),
-  queues: none,
-  agents: none,
+  targets: { queues: [{ id: "sales", name: "Sales" }], agents: [], more: false },
   codes: new Map([["solved", "Solved"]]),
 };
 const plan = (...actions) => planSteps({ actions }, context);
@@ -22,6 +20,14 @@ test("a response's placeholders are filled once, and those without a value block
 
 test("a deleted response asks for a text", () => {
   assert.match(textObstacle(plan({ type: "reply", response: "gone" })[0]), /^Enter a text/);
+});
+
+test("a queue that is not listed blocks a transfer, unless the list is incomplete", () => {
+  const [known, gone] = ["sales", "gone"].map((queue) => ({ type: "transfer", queue }));
+  assert.deepEqual([plan(known)[0].name, plan(known)[0].obstacle], ["Sales", undefined]);
+  assert.match(plan(gone)[0].obstacle, /cannot be transferred/);
+  const incomplete = { ...context, targets: { ...context.targets, more: true } };
+  assert.equal(planSteps({ actions: [gone] }, incomplete)[0].obstacle, undefined);
 });
 
 test("the wrap-up is a step of its own, which needs a code of the queue", () => {
