@@ -78,7 +78,8 @@ function SnoozeWork({ work, onClose }: { work: Work; onClose: () => void }) {
   const desktop = useDesktop();
   const reply = useUnsentReply(work);
   const [sendsReply, setSendsReply] = useState(false);
-  const [current] = useState(work.segment ? undefined : work.data.conversation?.followUp?.until);
+  const last = work.data.conversation?.followUp?.until;
+  const [{ current, earlier }] = useState(work.segment ? { earlier: last } : { current: last });
   const snooze = async (until: string) => {
     const commands = commandsFor(desktop, work);
     if (sendsReply) await commands.sendReply();
@@ -87,7 +88,7 @@ function SnoozeWork({ work, onClose }: { work: Work; onClose: () => void }) {
     if (!current) moveOn(desktop, work.id);
   };
   return (
-    <SnoozeDialog current={current} onSnooze={snooze} onClose={onClose}>
+    <SnoozeDialog current={current} earlier={earlier} onSnooze={snooze} onClose={onClose}>
       {reply?.canSend && (
         <>
           <ReplyPreview reply={reply} />

@@ -10,6 +10,8 @@ import "./FollowUp.css";
 interface SnoozeDialogProps {
   /** The present end of a snooze whose time is being changed. */
   current?: string | null;
+  /** The end of the last snooze, which a reply may have cut short. */
+  earlier?: string | null;
   /** Gets an RFC 3339 time. The dialog closes when this succeeds. */
   onSnooze: (until: string) => Promise<unknown>;
   onClose: () => void;
@@ -17,8 +19,8 @@ interface SnoozeDialogProps {
 }
 
 /** Asks for the end of a snooze. A preset takes one click. */
-export function SnoozeDialog({ current, onSnooze, onClose, children }: SnoozeDialogProps) {
-  const presets = snoozePresets(serverNow());
+export function SnoozeDialog({ current, earlier, onSnooze, onClose, children }: SnoozeDialogProps) {
+  const presets = snoozePresets(serverNow(), earlier ? Date.parse(earlier) : undefined);
   const proposed = current ? Date.parse(current) : presets.find(({ id }) => id === "tomorrow")?.until;
   const [time, setTime] = useState(() => wallClock(proposed ?? serverNow()));
   const snooze = useAction(async (until: number) => {

@@ -1,5 +1,5 @@
 export interface SnoozePreset {
-  id: "hour" | "afternoon" | "tomorrow" | "nextWeek" | "reply";
+  id: "before" | "hour" | "afternoon" | "tomorrow" | "nextWeek" | "reply";
   /** Milliseconds since 1970. */
   until: number;
 }
@@ -10,8 +10,12 @@ const afternoon = 15;
 /** A snooze always has a time, so that a customer who never replies is not forgotten. */
 const replyDays = 30;
 
-/** Returns the usual ends of a snooze, by the browser's time zone, the earliest first. */
-export function snoozePresets(now: number): SnoozePreset[] {
+/**
+ * Returns the usual ends of a snooze, by the browser's time zone, the earliest first.
+ *
+ * @param interrupted the end of an earlier snooze. If it is still ahead, it precedes the others.
+ */
+export function snoozePresets(now: number, interrupted = now): SnoozePreset[] {
   const today = new Date(now);
   const at = (days: number, hour: number) =>
     new Date(today.getFullYear(), today.getMonth(), today.getDate() + days, hour).getTime();
@@ -24,5 +28,6 @@ export function snoozePresets(now: number): SnoozePreset[] {
     { id: "nextWeek", until: at(daysToMonday === 1 ? 8 : daysToMonday, morning) },
     { id: "reply", until: at(replyDays, morning) },
   ];
-  return presets.filter(({ id, until }) => id !== "afternoon" || until > now + 2 * hourMs);
+  const usual = presets.filter(({ id, until }) => id !== "afternoon" || until > now + 2 * hourMs);
+  return interrupted > now ? [{ id: "before", until: interrupted }, ...usual] : usual;
 }

@@ -3,7 +3,8 @@ import { defineTexts } from "../../../../shared/text";
 export const t = defineTexts({
   snooze: "Snooze",
   snoozeCommand: "Snooze conversation",
-  snoozeHint: "It returns at this time, or when the customer writes. You can sign out meanwhile.",
+  snoozeHint: "It returns then, or when the customer writes, even if you sign out.",
+  "preset.before": "As before",
   "preset.hour": "In an hour",
   "preset.afternoon": "This afternoon",
   "preset.tomorrow": "Tomorrow",

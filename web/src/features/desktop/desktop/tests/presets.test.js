@@ -16,6 +16,11 @@ test("presets keep their local hour when the clocks change", () => {
   });
 });
 
+test("an interrupted snooze can continue until its time has passed", () => {
+  assert.deepEqual(snoozePresets(1000, 5000)[0], { id: "before", until: 5000 });
+  assert.equal(snoozePresets(5000, 5000)[0].id, "hour");
+});
+
 test("presets are distinct, in order and in the future at every hour of a week", () => {
   for (let hour = 0; hour < 168; hour++) {
     const now = Date.parse("2027-01-04T00:10:00Z") + hour * 3_600_000;
