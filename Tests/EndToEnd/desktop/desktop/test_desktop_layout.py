@@ -5,6 +5,7 @@ import re
 from playwright.sync_api import expect
 
 from support.browser import LAPTOP, assert_accessible
+from support.waiting import until
 
 ROOMY = {"utilization": {"media": {"chat": {"maximum": 6}}}}
 
@@ -51,6 +52,18 @@ def test_the_headers_buttons_keep_their_places_in_every_state(open_desk):
     desk.ui.act("More")
     expect(desk.page.get_by_role("menuitem", name="Ask a colleague")).to_be_visible()
     assert_accessible(desk.page)
+
+
+def test_the_header_shows_the_name_and_every_button_at_any_width(desk):
+    desk.chat(name="Maximiliane Wolfeschlegelsteinhausen-Bergerdorff", email=desk.gold_customer())
+    header = desk.ui.conversation.locator("header")
+    expect(header).to_contain_text("Unverified")
+
+    for width in (320, 390, 760, 800, 1200):
+        desk.page.set_viewport_size({"width": width, "height": 650})
+        until(lambda: header.get_by_role("heading").bounding_box()["width"] >= 55, f"the name at {width} px")
+        for name in ("Transfer", "End", "More"):
+            expect(header.get_by_role("button", name=name, exact=True)).to_be_in_viewport(ratio=0.99)
 
 
 def test_only_the_agents_markup_becomes_formatting(desk):
