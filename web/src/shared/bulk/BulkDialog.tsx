@@ -2,6 +2,7 @@ import { useMemo, useState } from "react";
 import { api, randomId, serverNow, useList } from "../api";
 import type { BulkRequest, BulkResult } from "../api/generated";
 import { useFields } from "../state";
+import { containsTyped } from "../text";
 import { Checkbox, Field, FormDialog, Input, rejectFields, SearchInput, Select, WhenLoaded } from "../ui";
 import { t } from "./texts";
 
@@ -103,8 +104,7 @@ interface TargetProps {
 function Target({ field, value, error, onChange }: TargetProps) {
   const list = useList(lists[field]);
   const [filter, setFilter] = useState("");
-  const matches = ({ id, name }: { id: string; name: string }) =>
-    id === value || name.toLowerCase().includes(filter.trim().toLowerCase());
+  const matches = ({ id, name }: { id: string; name: string }) => id === value || containsTyped(name, filter);
   return (
     <WhenLoaded result={list}>
       {(items) => (

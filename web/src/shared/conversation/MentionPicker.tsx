@@ -3,6 +3,7 @@ import { flushSync } from "react-dom";
 import { api, useLoad, useSession } from "../api";
 import type { MentionChoice } from "../api/generated";
 import { useDebounced, useLatest } from "../state";
+import { containsTyped } from "../text";
 import { Avatar, useFloating } from "../ui";
 import { mentionAt } from "./mentionAt";
 import { t } from "./texts";
@@ -79,7 +80,7 @@ function Search({ conversation: id, query, ...props }: ChoicesProps & { conversa
     { keepPrevious: true },
   );
   // Until the results for this query arrive, narrow the previous ones, so that Enter never picks a stale row.
-  const items = data?.items.filter(({ name }) => data.q === query || name.toLowerCase().includes(query.toLowerCase()));
+  const items = data?.items.filter(({ name }) => data.q === query || containsTyped(name, query));
   return items?.length ? <Choices items={items} {...props} /> : null;
 }
 

@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { useList } from "../api";
 import type { ConversationLabel } from "../api/generated";
+import { containsTyped } from "../text";
 import { Badge, Dialog, ErrorState, PickList, Skeleton } from "../ui";
 import { LabelDot } from "./LabelChips";
 import { t } from "./texts";
@@ -19,7 +20,7 @@ export function LabelDialog({ division, chosen, onToggle, onClose }: LabelDialog
   const { data, error, reload } = useList("/labels");
   const usable = (data ?? []).filter((label) => (label.division ?? division) === division);
   const items = usable
-    .filter(({ name }) => name.toLowerCase().includes(query.trim().toLowerCase()))
+    .filter(({ name }) => containsTyped(name, query))
     .sort((a, b) => a.name.localeCompare(b.name))
     .map(({ id, name, color, description }) => ({
       id,

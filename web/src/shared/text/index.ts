@@ -4,4 +4,5 @@ export { type CsvValue, localCsvTimes, toCsv } from "./csv";
 export * from "./days";
 export { labelOf, textFields } from "./fields";
 export * from "./format";
+export { containsTyped, searchKey } from "./searchKey";
 export { describeSkill } from "./skills";

@@ -1,5 +1,6 @@
 import chevronIcon from "icons/chevron-down.svg";
 import { type ReactNode, useEffect, useState } from "react";
+import { containsTyped } from "../text";
 import { Button } from "./Button";
 import { Checkbox } from "./Choice";
 import { Icon } from "./Icon";
@@ -64,7 +65,7 @@ function Options(props: MultiSelectProps & { close: () => void }) {
     ...initial.map((id) => options.find((option) => option.id === id) ?? { id, label: id }),
     ...options.filter(({ id }) => !initial.includes(id)),
   ];
-  const matches = all.filter(({ label }) => label.toLowerCase().includes(search.trim().toLowerCase()));
+  const matches = all.filter(({ label }) => containsTyped(label, search));
   const clear = () => {
     onChange([]);
     close();

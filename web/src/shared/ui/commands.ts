@@ -1,5 +1,6 @@
 import { useEffect, useId } from "react";
 import { Store } from "../state";
+import { searchKey } from "../text";
 import { matchesShortcut } from "./shortcuts";
 
 export interface Command {
@@ -64,11 +65,11 @@ export function runShortcut(event: KeyboardEvent): void {
 
 /** Returns the commands that contain every word of `query`, by group, with matches at the start of a label first. */
 export function searchCommands(all: readonly Command[], query: string): Command[] {
-  const words = query.toLowerCase().split(/\s+/).filter(Boolean);
-  const rank = ({ label }: Command) => (label.toLowerCase().startsWith(words[0] ?? "") ? 0 : 1);
+  const words = searchKey(query).split(/\s+/).filter(Boolean);
+  const rank = ({ label }: Command) => (searchKey(label).startsWith(words[0] ?? "") ? 0 : 1);
   const found = all
     .filter(({ label, group, keywords = "", isResult }) => {
-      const text = `${label} ${group} ${keywords}`.toLowerCase();
+      const text = searchKey(`${label} ${group} ${keywords}`);
       return !isResult && words.every((word) => text.includes(word));
     })
     .sort((a, b) => rank(a) - rank(b) || (b.priority ?? 0) - (a.priority ?? 0));

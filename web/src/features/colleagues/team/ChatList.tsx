@@ -7,7 +7,7 @@ import { serverNow } from "../../../shared/api";
 import type { TeamChat } from "../../../shared/api/generated";
 import type { Colleague } from "../../../shared/directory";
 import { Link } from "../../../shared/router";
-import { formatTime, formatTimeAs } from "../../../shared/text";
+import { containsTyped, formatTime, formatTimeAs } from "../../../shared/text";
 import {
   askForAttention,
   Button,
@@ -40,7 +40,7 @@ export function ChatList({ selected }: { selected: string | undefined }) {
   const list = (all: TeamChat[]) => {
     // Ordered by time alone, so that a chat does not move when it is read.
     const started = all.filter(({ id, lastMessage }) => lastMessage || id === selected).sort(newestFirst);
-    const found = started.filter((chat) => titleOf(chat, me).toLowerCase().includes(query.trim().toLowerCase()));
+    const found = started.filter((chat) => containsTyped(titleOf(chat, me), query));
     if (started.length === 0) {
       const action = <Button onClick={newChat}>{t("findColleague")}</Button>;
       return <EmptyState icon={chatsIcon} title={t("noChats")} description={t("noChatsHint")} action={action} />;

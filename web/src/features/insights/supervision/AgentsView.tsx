@@ -10,7 +10,7 @@ import type {
   Wallboard,
 } from "../../../shared/api/generated";
 import { Link, useQueryParameter } from "../../../shared/router";
-import { formatNumber } from "../../../shared/text";
+import { containsTyped, formatNumber } from "../../../shared/text";
 import {
   Avatar,
   Badge,
@@ -27,7 +27,7 @@ import {
 import { AgentStatus } from "./AgentStatus";
 import { Elapsed } from "./Elapsed";
 import { viewPath } from "./filters";
-import { byName, hasText, percent, seconds, statuses, statusOf, takesOffers, useCanSupervise } from "./model";
+import { byName, percent, seconds, statuses, statusOf, takesOffers, useCanSupervise } from "./model";
 import { t } from "./texts";
 import { useAgentStatistics } from "./useAgentStatistics";
 import { agentRowLimit } from "./useBoard";
@@ -107,7 +107,7 @@ export function AgentsView({ board, isSelecting, onChange }: AgentsViewProps) {
   const reasons = useList("/away-reasons", { isNeeded: mayReadReasons }).data ?? [];
   // An instance of the previous release does not filter.
   const rows: Row[] = board.agents
-    .filter((agent) => hasText(agent.name, search) && (!status || statusOf(agent) === status))
+    .filter((agent) => containsTyped(agent.name, search) && (!status || statusOf(agent) === status))
     .sort(byName)
     .map((agent) => ({
       ...agent,

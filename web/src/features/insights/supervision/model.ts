@@ -40,8 +40,6 @@ export const takesOffers = ({ routingStatus }: Pick<LiveAgent, "routingStatus">)
 
 export const byName = (a: { name: string }, b: { name: string }) => a.name.localeCompare(b.name);
 
-export const hasText = (name: string, search: string) => name.toLowerCase().includes(search.trim().toLowerCase());
-
 export function nameIn(
   items: readonly { id: string; name: string }[] | undefined,
   id: string | null | undefined,

@@ -1,6 +1,7 @@
 import { api, useLoad } from "../../../../shared/api";
 import type { ChannelProps } from "../../../../shared/channels";
 import { useDebounced } from "../../../../shared/state";
+import { containsTyped } from "../../../../shared/text";
 
 export interface Completion {
   address: string;
@@ -39,13 +40,9 @@ export function useCompletions({ conversation: id, channel }: ChannelProps, quer
   ]);
   const matches = new Map<string, Completion>();
   for (const each of [...parties, ...data] as Completion[]) {
-    const isMatch = folded(`${each.address} ${each.name ?? ""}`).includes(folded(query));
+    const isMatch = containsTyped(`${each.address} ${each.name ?? ""}`, query);
     const isOther = each.address !== "" && each.address !== channel.account.address;
     if (isMatch && isOther && !matches.has(each.address)) matches.set(each.address, each);
   }
   return [...matches.values()].slice(0, maxCompletions);
-}
-
-function folded(text: string): string {
-  return text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
 }

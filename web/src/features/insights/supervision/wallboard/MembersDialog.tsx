@@ -1,8 +1,9 @@
 import { useState } from "react";
 import { api, errorMessage, largestPage, readPages, useAction, useLoad } from "../../../../shared/api";
 import type { AgentActivity, LiveQueue, QueueMember } from "../../../../shared/api/generated";
+import { containsTyped } from "../../../../shared/text";
 import { Badge, Banner, Checkbox, Dialog, SearchInput, WhenLoaded } from "../../../../shared/ui";
-import { byName, hasText, statusOf, statusTone } from "../model";
+import { byName, statusOf, statusTone } from "../model";
 import { t } from "../texts";
 
 const rowLimit = 100;
@@ -24,7 +25,7 @@ export function MembersDialog({ queue: { id, name }, onClose }: { queue: LiveQue
     },
     [id],
   );
-  const matches = result.data?.filter(({ agent }) => hasText(agent.name, search)) ?? [];
+  const matches = result.data?.filter(({ agent }) => containsTyped(agent.name, search)) ?? [];
   return (
     <Dialog
       title={t("membersOf", { queue: name })}
