@@ -68,6 +68,7 @@ struct SIPMessageTests {
         ]
         #expect(outcome(after: challenge) == nil)
         #expect(outcome(after: [], seconds: 11) == .unanswered)
+        #expect(outcome(after: [], seconds: 121) == nil)
         let refusal = try [
             register(request, 2, "Authorization: Digest x", isSent: true),
             register("SIP/2.0 401 Unauthorized", 2, #"Warning: 399 a "Account locked""#, isSent: false),

@@ -15,8 +15,9 @@ package struct Registrations: Sendable {
         var outcome: Outcome?
     }
 
-    /// Asterisk gives a request up after 8 seconds.
-    private static let timeout: TimeInterval = 10
+    /// Asterisk gives a request up after 8 seconds, and repeats it after 30. If it does not, it has had a response
+    /// whose copy was lost.
+    private static let unansweredAges: Range<TimeInterval> = 10..<120
 
     /// By `user@domain` in lower case.
     private var accounts: [String: Account] = [:]
@@ -45,7 +46,10 @@ package struct Registrations: Sendable {
     /// Returns nil until an attempt has ended.
     package func outcome(of address: String, now: Date) -> Outcome? {
         guard let account = accounts[address.lowercased()] else { return nil }
-        return account.sentAt.map { now > $0 + Self.timeout } == true ? .unanswered : account.outcome
+        guard let age = account.sentAt.map(now.timeIntervalSince), age >= Self.unansweredAges.lowerBound else {
+            return account.outcome
+        }
+        return Self.unansweredAges.contains(age) ? .unanswered : nil
     }
 
     /// Drops the accounts that no trunk has any longer.

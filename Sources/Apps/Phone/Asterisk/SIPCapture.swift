@@ -7,6 +7,8 @@ import NIOPosix
 /// ARI reports neither registrations nor SIP messages, and Asterisk's own log of them would write secrets to disk.
 package struct SIPCapture: Sendable {
     private static let datagramLimit = 65_536
+    /// Beyond this many unread copies, and those in the socket's buffer, copies are lost.
+    private static let backlogLimit = 500
 
     let source: SocketAddress
     let destination: SocketAddress
@@ -62,7 +64,10 @@ package struct SIPCapture: Sendable {
             .channelOption(.recvAllocator, value: FixedSizeRecvByteBufferAllocator(capacity: datagramLimit))
             .bind(host: "127.0.0.1", port: port) { channel in
                 channel.eventLoop.makeCompletedFuture {
-                    try NIOAsyncChannel<Datagram, Datagram>(wrappingChannelSynchronously: channel)
+                    try NIOAsyncChannel<Datagram, Datagram>(
+                        wrappingChannelSynchronously: channel,
+                        configuration: .init(
+                            backPressureStrategy: .init(lowWatermark: backlogLimit / 2, highWatermark: backlogLimit)))
                 }
             }
         try await socket.executeThenClose { inbound, _ in

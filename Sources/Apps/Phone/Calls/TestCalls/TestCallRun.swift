@@ -13,6 +13,8 @@ final class TestCallRun: Sendable {
     private struct Leg {
         var isUp = false
         var hasEnded = false
+        /// The SIP status that has ended the attempt.
+        var status: Int?
         var keys = ""
         var audio: TestCallAudio
     }
@@ -79,7 +81,10 @@ final class TestCallRun: Sendable {
         update { state in
             switch event {
             case .entered: state.legs[channel]?.isUp = true
-            case .left, .destroyed: state.legs[channel]?.hasEnded = true
+            case .left: state.legs[channel]?.hasEnded = true
+            case .destroyed(_, let status, _):
+                state.legs[channel]?.hasEnded = true
+                state.legs[channel]?.status = status
             case .keyPressed(_, let key) where state.legs[channel]?.keys.count ?? 0 < 2 * Self.loopKeys.count:
                 state.legs[channel]?.keys += key
             default: break
@@ -162,6 +167,8 @@ final class TestCallRun: Sendable {
         var failure: String?
         for (sender, receiver) in [(outgoing, incoming), (incoming, outgoing)] where failure == nil {
             try await exchange.ari.send("POST", "channels/\(sender)/dtmf", ["dtmf": Self.loopKeys, "before": "300"])
+            // A key that is a tone ends only with the audio after it.
+            try await exchange.ari.send("POST", "channels/\(sender)/silence")
             try await wait(Self.stepLimit) { $0.legs[receiver]?.keys.hasSuffix("#") == true }
             failure = keysFailure(expecting: Self.loopKeys, on: receiver)
         }
@@ -227,7 +234,11 @@ final class TestCallRun: Sendable {
 
     /// The copies of SIP messages can arrive after the events that they cause.
     private func settle() async {
-        _ = try? await changes.wait(upTo: .seconds(2)) { state.withLock { $0.trace.isSettled } }
+        _ = try? await changes.wait(upTo: .seconds(5)) {
+            state.withLock {
+                $0.trace.isComplete(wasAnswered: $0.legs[outgoing]?.isUp == true, status: $0.legs[outgoing]?.status)
+            }
+        }
     }
 
     /// Returns whether the check has passed.

@@ -54,9 +54,12 @@ struct TestCallTrace {
         packets.last { $0.isSent == isSent && $0.message.method == method && $0.message.status ?? 0 >= 200 }
     }
 
-    /// Whether every request but ACK has a final response.
-    var isSettled: Bool {
-        !packets.isEmpty
+    /// Returns whether the message that has ended the call is here, and every request but ACK has a final response.
+    func isComplete(wasAnswered: Bool, status: Int?) -> Bool {
+        let hasEnd = packets.contains {
+            wasAnswered ? $0.message.method == "BYE" : !$0.isSent && status != nil && $0.message.status == status
+        }
+        return hasEnd
             && packets.filter { $0.message.status == nil && $0.message.method != "ACK" }.allSatisfy { request in
                 packets.contains {
                     $0.isSent != request.isSent && $0.message.status ?? 0 >= 200
