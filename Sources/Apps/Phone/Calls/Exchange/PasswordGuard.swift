@@ -12,8 +12,8 @@ extension PasswordThrottle: VersionedFile {
 /// Applies the ``PasswordThrottle`` to Asterisk. Its state is in a file, so that it outlasts a restart.
 actor PasswordGuard {
     private static let file = "passwords.json"
-    /// The addresses that the alert lists.
-    private static let listLimit = 10
+    /// The most addresses with an alert at once.
+    private static let alertLimit = 10
     /// Asterisk reloads all its endpoints with each change of the list.
     private static let changeInterval = Duration.seconds(10)
 
@@ -50,20 +50,16 @@ actor PasswordGuard {
     }
 
     func alerts(in plan: DialPlan) -> [Alert] {
-        let blocked = Set(throttle.blocked.filter { !plan.isAddressOfTrunk($0) })
-        let minutes = Int(PasswordThrottle.period / 60)
-        let groups = [
-            ("blocked", blocked.sorted(), "They are blocked for \(minutes) minutes."),
-            (
-                "shared", throttle.offenders.filter { !blocked.contains($0) },
-                "They are not blocked, because working phones or trunks use them. Check the phones there."
-            ),
-        ]
-        return groups.filter { !$0.1.isEmpty }.map { key, addresses, effect in
-            let list = addresses.prefix(Self.listLimit).joined(separator: ", ")
+        let blocked = Set(self.blocked ?? [])
+        let pending = Set(throttle.blocked.filter { !plan.isAddressOfTrunk($0) }).subtracting(blocked)
+        return throttle.offenders.filter { !pending.contains($0) }.prefix(Self.alertLimit).map { address in
+            let effect =
+                blocked.contains(address)
+                ? "It is blocked for \(Int(PasswordThrottle.period / 60)) minutes."
+                : "It is not blocked, because a working phone or trunk uses it. Check the phones there."
             return Alert(
-                key: "voice/passwords/\(key)", severity: .warning, title: "Wrong SIP passwords are being tried",
-                detail: "These addresses have sent \(PasswordThrottle.failureLimit) or more: \(list). \(effect)",
+                key: "voice/passwords/\(address)/", severity: .warning, title: "Wrong SIP passwords from \(address)",
+                detail: "The address has sent \(PasswordThrottle.failureLimit) or more. \(effect)",
                 link: "/admin/telephony", audience: .permission(.readTelephony, division: nil))
         }
     }
