@@ -166,7 +166,9 @@ final class TestCallRun: Sendable {
         }
         var failure: String?
         for (sender, receiver) in [(outgoing, incoming), (incoming, outgoing)] where failure == nil {
-            try await exchange.ari.send("POST", "channels/\(sender)/dtmf", ["dtmf": Self.loopKeys, "before": "300"])
+            try await exchange.ari.send(
+                "POST", "channels/\(sender)/dtmf",
+                ["dtmf": Self.loopKeys, "before": "300", "duration": "250", "between": "150"])
             // A key that is a tone ends only with the audio after it.
             try await exchange.ari.send("POST", "channels/\(sender)/silence")
             try await wait(Self.stepLimit) { $0.legs[receiver]?.keys.hasSuffix("#") == true }
