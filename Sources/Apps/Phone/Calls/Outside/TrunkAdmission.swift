@@ -52,7 +52,7 @@ enum TrunkAdmission {
         guard let party = session.state.parties[seat], party.isUp, let minutes = party.toll?.minutes,
             session.now > party.since + 60 * Double(minutes), let channel = party.channel
         else { return }
-        let reason = "A call abroad was ended after \(minutes) minutes, which is its call limit."
+        let reason = "The call has reached the limit for calls abroad (\(minutes) min)."
         for user in session.state.parties.values.compactMap(\.user) {
             session.exchange.refreshPhone(of: user, notice: reason)
         }

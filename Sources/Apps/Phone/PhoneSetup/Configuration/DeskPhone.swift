@@ -15,7 +15,9 @@ package struct DeskPhone: ConfigurationKind {
         "password": FieldRule(.text(12...200), isSecret: true), "transport": FieldRule(standard: "tls"),
         "srtp": FieldRule(title: "Encrypt audio (SRTP)", note: "Needs TLS.", standard: false),
         "acceptsTransfers": FieldRule(
-            title: "Allow the transfer key (SIP REFER)", note: "The outbound routes apply.", standard: false),
+            title: "Allow the transfer key (SIP REFER)",
+            note: "The outbound routes apply. Before Asterisk 22.11, a request with Refer-Sub: false crashes it.",
+            standard: false),
     ]
 
     package let name: String

@@ -84,7 +84,8 @@ package struct Trunk: ConfigurationKind {
             .integer(1...1_000), title: "New calls a second",
             note: "Outgoing calls wait their turn. Without a value, they slow down when the carrier refuses them."),
         "acceptsTransfers": FieldRule(
-            title: "Accept transfers (SIP REFER)", note: "For other phone systems. The outbound routes apply.",
+            title: "Accept transfers (SIP REFER)",
+            note: "The outbound routes apply. Before Asterisk 22.11, a request with Refer-Sub: false crashes it.",
             standard: false),
         "codecs": FieldRule(standard: ["alaw", "ulaw"], count: 1...3, unique: ""),
         "callerId": FieldRule(.text(1...16), title: "Caller ID", note: "Shown if neither queue nor user has a number."),
