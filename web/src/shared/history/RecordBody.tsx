@@ -33,7 +33,7 @@ export function RecordBody({ record, withNoteForm }: { record: LoadedRecord; wit
           <StaleBanner result={record} />
           <Transcript data={data} reload={record.reload}>
             {data.hasOlder && (
-              <Button size="small" busy={record.loading} onClick={record.showOlder}>
+              <Button size="small" busy={record.isLoadingOlder} onClick={record.showOlder}>
                 {t("showEarlier")}
               </Button>
             )}

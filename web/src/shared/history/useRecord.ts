@@ -10,16 +10,17 @@ const pageSize = 200;
 
 export interface LoadedRecord extends Loaded<RecordData> {
   showOlder: () => void;
+  isLoadingOlder: boolean;
 }
 
 /** Loads everything about a conversation once. The server audits the access. */
 export function useRecord(id: string): LoadedRecord {
   const [pages, setPages] = useState(1);
   // A refusal replaces the loaded conversation, whereas a failed load leaves it.
-  const result = useLoad<{ record?: RecordData; refusal?: unknown }>(
+  const result = useLoad<{ record?: RecordData; pages?: number; refusal?: unknown }>(
     (signal) =>
       readRecord(id, pages, signal).then(
-        (record) => ({ record }),
+        (record) => ({ record, pages }),
         (error: unknown) => (hasStatus(error, 403, 404) ? { refusal: error } : Promise.reject(error)),
       ),
     [id],
@@ -28,7 +29,14 @@ export function useRecord(id: string): LoadedRecord {
     setPages(pages + 1);
     result.reload();
   };
-  return { ...result, data: result.data?.record, error: result.error ?? result.data?.refusal, showOlder };
+  const isLoadingOlder = result.loading && result.data?.pages !== pages;
+  return {
+    ...result,
+    data: result.data?.record,
+    error: result.error ?? result.data?.refusal,
+    showOlder,
+    isLoadingOlder,
+  };
 }
 
 /** Like `useRecord`, but loads the conversation again whenever it changes. */

@@ -11,7 +11,9 @@ export const adminArea: Area = {
   allows: ({ permissions, clusterRoles }) =>
     clusterRoles.some((role) => ["admin", "supervisor", "rulesAuthor"].includes(role)) ||
     permissions.some(
-      (permission) => permission.endsWith(".manage") || ["audit.read", "consents.review"].includes(permission),
+      (permission) =>
+        permission.endsWith(".manage") ||
+        ["audit.read", "conversations.searchAudit", "consents.review"].includes(permission),
     ),
   startsFor: "admin",
   Page: AdminPage,
