@@ -68,7 +68,7 @@ def finish(centre: Centre, agent: User, conversation: str, code: str, notes: str
 
 
 class HistoryExamples:
-    """Example requests for customers' notes and role options."""
+    """Example requests for customers' notes, shares and role options."""
 
     def __init__(self, centre: Centre, chat: Chat) -> None:
         self.centre = centre
@@ -78,7 +78,8 @@ class HistoryExamples:
 
     @staticmethod
     def covers(path: str) -> bool:
-        return path.startswith(("/conversations/{id}/customer-notes", "/customers/{id}/notes", "/role-options/"))
+        below = ("/conversations/{id}/customer-notes", "/conversations/{id}/shares", "/customers/{id}/notes")
+        return path.startswith((*below, "/role-options/"))
 
     def request(self, method: str, path: str) -> dict[str, Json]:
         if path.startswith("/role-options/"):
@@ -90,5 +91,5 @@ class HistoryExamples:
             self.chat.agent.api.post(f"{self.chat.path}/customer-notes", note("Example")) if "noteId" in path else {}
         )
         id = self.customer if path.startswith("/customers") else self.chat.id
-        request = {"method": method, "path": path.format(id=id, noteId=added.get("id"))}
+        request = {"method": method, "path": path.format(id=id, noteId=added.get("id"), userId="sam")}
         return request | ({"body": note("Example")} if method == "POST" else {})

@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from support.api import refused
 from support.browser import assert_accessible
+from support.conversation_search import found, wait_for_found
 from support.processes import program
 
 MARKUP = "<b>Sales</b>"
@@ -61,3 +62,20 @@ def test_tandemctl_lists_the_emergency_that_a_supervisor_declared(centre, stack)
     assert row.split(maxsplit=5)[1:] == [sue.id, "n1", "serviceLine.updated", line, "emergency.active: false → true"]
     entries = json.loads(audit("configuration", "--id", line, "--output", "json"))
     assert [entry["what"] for entry in entries] == ["serviceLine.updated", "serviceLine.created"]
+
+
+def test_a_compliance_officer_sees_who_searched_and_what_they_found(centre, people, quality):
+    id, sue = quality.play("The trombone"), centre.user("Sue Park", ["supervisor"])
+    wait_for_found(quality.agent.api, "trombone", [id], state="ended")
+    assert (found(sue.api, "trombone", state="ended"), found(sue.api, "bassoon")) == ([id], [])
+
+    page = people.signed_in(centre.user("Cora Lind", ["compliance"]), "/admin/audit")
+    expect(page.get_by_role("tab")).to_have_text(["Searches"])
+    rows = page.get_by_role("table", name="Searches").locator("tbody tr")
+    page.get_by_label("User", exact=True).fill(sue.id)
+    expect(rows).to_contain_text([f"{sue.id}TextNone", f"{sue.id}Text, State1 conversation"])
+    page.get_by_label("Conversation", exact=True).fill(id)
+    expect(rows).to_have_count(1)
+    rows.get_by_text("1 conversation").click()
+    expect(rows.get_by_text(id)).to_be_visible()
+    assert_accessible(page)

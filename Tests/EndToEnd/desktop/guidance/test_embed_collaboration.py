@@ -1,8 +1,9 @@
-"""Co-browse and team chat in an embedded desktop, which has a token and no cookie."""
+"""Co-browse, team chat and mentions in an embedded desktop, which has a token and no cookie."""
 
 import pytest
 from playwright.sync_api import expect
 
+from support.browser import assert_accessible
 from support.cobrowse_pages import CustomerSide, open_shop
 from support.crm_host import CrmHost
 from support.desktop_page import choose_more
@@ -61,3 +62,25 @@ def test_the_agent_sends_a_colleague_a_picture_and_gets_a_reply(centre, chat):
     TeamChat(ben, agent).send(ben, "It is")
 
     expect(pane.texts).to_have_text(["Is this our jacket?", "It is"])
+
+
+def test_a_mention_reaches_the_agent_who_reads_the_conversation_and_answers(centre, people, crm):
+    other, sam = centre.chat("Is VAT refunded on the lamp?"), centre.agent("Sam Rivera", centre.queue())
+    other.add_note("@Sam Rivera, do you know?")
+    host = CrmHost(centre, crm, people.anonymous()).open().sign_in(sam)
+    unread = host.desktop.get_by_role("button", name="Mentions, 1 unread")
+    expect(unread).to_be_visible()
+
+    other.add_note("@Sam Rivera, it is urgent")
+    expect(host.desktop.get_by_role("region", name="Notifications")).to_contain_text("Ann Lee mentioned you")
+    unread.click()
+    assert_accessible(host.page.frame("desktop"))
+    host.desktop.get_by_role("button", name="Ann Lee mentioned you").click()
+
+    dialog = host.desktop.get_by_role("dialog", name="Customer conversation")
+    expect(dialog).to_contain_text("Is VAT refunded on the lamp?")
+    dialog.get_by_role("textbox", name="Internal note").fill("Yes, it is")
+    dialog.get_by_role("textbox", name="Internal note").press("Enter")
+    until_equal(lambda: other.agent.api.get(f"{other.path}/notes")["items"][-1]["text"], "Yes, it is")
+    dialog.get_by_role("button", name="Close").click()
+    expect(host.desktop.get_by_role("button", name="Mentions, 0 unread")).to_be_visible()

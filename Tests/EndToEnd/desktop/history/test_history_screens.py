@@ -148,3 +148,30 @@ def test_a_mention_is_completed_and_leads_the_colleague_to_the_conversation(cent
 
     reader.goto(f"{centre.url}/conversations/{centre.abandoned()}")
     expect(reader.get_by_text("You have no access to this conversation")).to_be_visible()
+
+
+def test_the_read_only_page_follows_the_conversation_until_its_share_is_withdrawn(centre, people):
+    chat, sam = centre.chat("My parcel is late"), basic_agent(centre, "Sam Rivera")
+    chat.add_note("@Sam Rivera, can you check?")
+    reader = people.signed_in(sam, chat.path, viewport=LAPTOP)
+    transcript = reader.get_by_role("region", name="Transcript")
+    reply = reader.get_by_role("textbox", name="Internal note")
+    reply.fill("I am asking the carrier")
+
+    for number in range(12):
+        chat.agent.api.post(f"{chat.path}/messages", {"text": f"Step {number} of the search"})
+    chat.visitor.say("Is there any news?")
+
+    expect(transcript.get_by_text("Is there any news?")).to_be_in_viewport()
+    expect(reply).to_have_value("I am asking the carrier")
+
+    desktop = DesktopPage(people.signed_in(chat.agent, f"/desktop/{chat.id}", viewport=LAPTOP))
+    desktop.more("Shared with")
+    dialog = desktop.page.get_by_role("dialog", name="Shared with")
+    expect(dialog.get_by_role("listitem")).to_contain_text("Shared by Ann Lee")
+    assert_accessible(desktop.page)
+    dialog.get_by_role("button", name="Withdraw from Sam Rivera").click()
+
+    expect(dialog).to_contain_text("Not shared with anyone")
+    expect(reader.get_by_text("You have no access to this conversation")).to_be_visible()
+    expect(reader.get_by_role("heading", name="Details")).to_have_count(0)

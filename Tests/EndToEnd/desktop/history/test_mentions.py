@@ -99,3 +99,46 @@ def test_a_note_mentions_at_most_twenty_colleagues(centre):
 
     assert pointers(response) == ["/text"]
     assert len(chat.add_note(" ".join(f"@{name}" for name in names[1:]))["mentions"]) == 20
+
+
+def test_a_share_is_withdrawn_with_its_alert_and_that_is_audited(centre, other_centre):
+    chat, sam, tia = centre.chat(), basic_agent(centre, "Sam"), basic_agent(centre, "Tia")
+    ann, path = chat.agent.api, f"{chat.path}/shares"
+    chat.add_note("@Sam @Tia")
+    listed = [(each["user"]["name"], each["sharedBy"]["name"]) for each in ann.get(path)["items"]]
+    assert listed == [("Sam", "Ann Lee"), ("Tia", "Ann Lee")]
+    refused(tia.api.request("DELETE", f"{path}/{sam.id}"), 403)
+    refused(other_centre.user("Olga", ["supervisor"]).api.request("DELETE", f"{path}/{sam.id}"), 404)
+    sam.api.get(f"{chat.path}/messages")
+
+    for _ in range(2):
+        ann.delete(f"{path}/{sam.id}")
+
+    for part in ("messages", "notes"):
+        refused(sam.api.request("GET", f"{chat.path}/{part}"), 404)
+    assert (alerts(sam), alerts(tia)) == ([], [("Ann Lee mentioned you", chat.path)])
+    assert [each["user"]["id"] for each in ann.get(path)["items"]] == [tia.id]
+    tia.api.get(f"{chat.path}/messages")
+    changes = centre.admin.get("/configuration-changes", kind="conversation-shares", id=chat.id)["items"]
+    assert [each.get("before") for each in changes] == [{"users": [sam.id]}, None]
+
+
+def test_a_reader_is_notified_of_changes_only_in_conversations_that_they_may_read(centre):
+    chat, foreign, sam = centre.chat(), centre.chat(name="Bob Ray"), basic_agent(centre, "Sam")
+    chat.add_note("@Sam")
+    socket = centre.connect(sam)
+    socket.send("follow", conversations=[chat.id, foreign.id])
+    for id in (chat.id, foreign.id):
+        socket.expect("changed", conversation=id)
+
+    for _ in range(2):
+        foreign.visitor.say("Secret")
+        chat.visitor.say("Any news?")
+        socket.expect("changed", conversation=chat.id)
+
+    assert [frame for frame in socket.frames if foreign.id in str(frame)] == [
+        {"type": "changed", "conversation": foreign.id}
+    ]
+    assert socket.watch(chat.id) == []
+    socket.send("follow", conversations=[f"c-{number}" for number in range(11)])
+    assert socket.close_code() == 4400

@@ -4,6 +4,7 @@ import pytest
 
 from support.api import pointers, refused
 from support.conversation_search import change_labels, found, label, search, wait_for_found
+from support.erasure import wait_for_erasure
 from support.exports import csv_rows, download, start
 from support.report_api import figures, report, wait_for_totals
 from support.waiting import until
@@ -80,3 +81,20 @@ def test_reports_and_exports_filter_and_group_by_label(centre, quality):
     assert listed(view="queues", drillDown={"metric": "answered", "key": {"label": urgent}}) == [both]
     export = start(sue, columns=["conversation", "labels"], filters={"label": [urgent]})
     assert csv_rows(download(sue, export))[1:] == [[both, "Refund, Urgent"]]
+
+
+def test_a_label_keeps_its_figures_after_an_erasure_until_it_is_deleted(centre, other_centre, quality):
+    sue, maya = centre.user("Sue", ["supervisor"]).api, centre.customer("Maya Chen")
+    id, refund = quality.play(), label(centre, "Refund")
+    centre.admin.put(f"/conversations/{id}/customer", {"customer": maya})
+    change_labels(sue, id, add=[refund])
+    wait_for_totals(sue, "queues", answered=1)
+
+    wait_for_erasure(centre.admin, centre.admin.delete(f"/customers/{maya}"))
+
+    assert sue.get(f"/conversations/{id}/labels")["items"] == []
+    assert figures(sue, "queues", "answered", groupBy=["label"]) == {refund: 1}
+    moved = {"name": "Refund", "division": other_centre.division}
+    assert pointers(centre.admin.request("PUT", f"/labels/{refund}", moved)) == ["/division"]
+    sue.delete(f"/labels/{refund}")
+    assert figures(sue, "queues", "answered", groupBy=["label"]) == {"": 1}

@@ -5,7 +5,8 @@ from datetime import datetime, timedelta
 from support.conversation_search import change_labels, found, label, rebuild_index, search, wait_for_found
 from support.feed import pausing, sql
 from support.fixtures import own_stack
-from support.retention import advance_days, count
+from support.report_api import days_before, figures, report
+from support.retention import advance_days, count, hold, run_job
 from support.waiting import until, until_equal
 
 stack = own_stack(test_clock=True)
@@ -46,8 +47,10 @@ def test_only_the_newest_part_of_a_very_long_conversation_is_searched_and_the_re
     assert (item["isShortened"], item["hasGap"], found(centre.admin, "aardvark")) == (True, False, [])
 
 
-def test_a_conversation_leaves_the_index_and_loses_its_labels_when_its_retention_ends(stack, centre, quality):
-    id = quality.play("The accordion")
+def test_a_deleted_conversation_leaves_the_index_and_its_labels_last_as_long_as_its_report_details(
+    stack, centre, quality
+):
+    id = quality.play("The accordion", externalId=centre.id("order"))
     change_labels(centre.admin, id, add=[label(centre, "Music")])
     wait_for_found(centre.admin, "accordion", [id], state="ended")
 
@@ -57,3 +60,70 @@ def test_a_conversation_leaves_the_index_and_loses_its_labels_when_its_retention
     for table in ("search_conversations", "conversation_labels"):
         until_equal(lambda table=table: count(stack, f"{table} WHERE conversation = '{id}'"), 0)
     assert found(stack.admin, "accordion") == []
+
+    body = {"mediaType": "chat", "queue": centre.queue("Unstaffed"), "externalId": centre.id("order")}
+    reused = centre.integration.post("/conversations", body)
+    assert reused["id"] == id
+    change_labels(centre.admin, id, add=[label(centre, "Sport")])
+    centre.admin.post(f"/conversations/{id}/end")
+    query = days_before(datetime.fromisoformat(reused["createdAt"]) + timedelta(days=1), 60)
+
+    def by_label(queue):
+        return figures(centre.admin, "queues", "offered", groupBy=["label"], filters={"queue": [queue]}, **query)
+
+    until_equal(lambda: by_label(body["queue"]), {centre.id("Sport"): 1})
+    assert by_label(quality.queue) == {centre.id("Music"): 1}
+    rows = report(centre.admin, "interactions", columns=["labels"], filters={"division": [centre.division]}, **query)[
+        "rows"
+    ]
+    assert sorted(row["texts"]["labels"] for row in rows) == ["Music", "Sport"]
+
+    stack.admin.put("/retention/report-details", {"days": 35})
+    advance_days(stack, 37)
+
+    def retained():
+        run_job(stack)
+        return count(stack, f"report_retained_values WHERE conversation = '{id}'")
+
+    until_equal(retained, 0)
+
+
+def test_expired_messages_leave_both_searches_unless_a_hold_or_a_policy_keeps_them(stack, centre, quality):
+    stack.admin.put("/organization", {"country": "DE", "conversationDays": 30, "journeyDays": 30})
+    plain, kept = centre.queue("Plain"), centre.queue("Kept")
+    quality.policy(criteria={"queues": [kept]}, retain={})
+    ids = [
+        centre.integration.post("/conversations", {"mediaType": "message", "queue": queue})["id"]
+        for queue in (plain, plain, kept)
+    ]
+    expired, held, by_policy = ids
+    customer = centre.customer("Helga Held")
+    centre.admin.put(f"/conversations/{held}/customer", {"customer": customer})
+    hold(stack, customer)
+
+    def say(text):
+        for id in ids:
+            centre.integration.post(f"/conversations/{id}/messages", {"text": text, "from": "customer"})
+
+    say("The xylophone")
+    # The cluster closes a file of messages after a day.
+    for days in (2, 18):
+        advance_days(stack, days)
+    say("The ukulele")
+    for id in ids:
+        centre.admin.post(f"/conversations/{id}/end")
+    interactions = {quality.analysed(id)["id"]: id for id in ids}
+
+    def both(word):
+        analysed = {interactions[each] for each in quality.search(content=[{"text": word}])}
+        return set(found(centre.admin, word, queue=f"{plain},{kept}", state="ended")), analysed
+
+    until_equal(lambda: both("xylophone"), (set(ids), set(ids)))
+    advance_days(stack, 15)
+    run_job(stack)
+
+    until_equal(lambda: both("xylophone"), ({held}, {held, by_policy}))
+    until_equal(lambda: both("ukulele"), (set(ids), set(ids)))
+    [item] = search(centre.admin, expired)
+    assert (item["subject"], item["hasGap"], item["isShortened"]) == ("The ukulele", False, False)
+    assert count(stack, f"search_conversations entry WHERE conversation = '{expired}' AND entry::text ~ 'xylo'") == 0

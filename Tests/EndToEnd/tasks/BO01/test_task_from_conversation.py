@@ -5,8 +5,10 @@ from playwright.sync_api import expect
 from support.api import pointers, refused
 from support.browser import assert_accessible
 from support.desktop_page import DesktopPage
+from support.erasure import wait_for_erasure
 from support.flow_runs import Chatter, publish_flow, step
-from support.waiting import until
+from support.history import Regular
+from support.waiting import until, until_equal
 
 
 def tasks_of(api, conversation):
@@ -124,3 +126,56 @@ def test_a_conversation_lists_its_ended_tasks_but_not_those_of_other_divisions(c
     until(lambda: [task["name"] for task in tasks_of(centre.admin, chat.id)] == ["Foreign", "Own"], "both tasks")
     [task] = tasks_of(chat.agent.api, chat.id)
     assert (task["name"], task["statusCategory"], task["readable"]) == ("Own", "closed", False)
+
+
+def test_a_task_follows_the_customer_of_its_conversation_into_the_history_and_the_erasure(centre, work):
+    chat, wrong, right = centre.chat(), Regular(centre, "Walter Wrong"), Regular(centre, "Rosa Right")
+    task, link = work.item(work.worktype(), "Refund the lamp", conversation=chat.id), f"{chat.path}/customer"
+
+    chat.agent.api.put(link, {"customer": wrong.id})
+    until_equal(wrong.in_journey, {chat.id, task})
+    chat.agent.api.put(link, {"customer": right.id, "replaces": wrong.id})
+    until_equal(right.in_journey, {chat.id, task})
+    until_equal(wrong.in_journey, set())
+    assert work.read(task)["customerId"] == right.id
+
+    primary = Regular(centre, "Prima Right")
+    later = primary.contact(centre.queue("Unstaffed"))
+    centre.admin.post(f"{primary.path}/merge", {"customer": right.id})
+    history = f"/conversations/{later}/history"
+    until_equal(lambda: {item["conversation"]["id"] for item in centre.admin.get(history)["items"]}, {chat.id, task})
+
+    for path in (f"/workitems/{task}/cancel", f"{chat.path}/end", f"/conversations/{later}/end"):
+        centre.admin.post(path)
+    wait_for_erasure(centre.admin, centre.admin.delete(wrong.path))
+    assert work.read(task)["name"] == "Refund the lamp"
+    wait_for_erasure(centre.admin, centre.admin.delete(primary.path))
+    assert centre.conversation(task)["identification"] == "forgotten"
+    assert "lamp" not in str(work.read(task))
+
+
+def test_the_export_and_erasure_of_an_address_cover_the_task_of_an_anonymous_conversation(centre, work):
+    maya = Regular(centre)
+    # An address does not identify a caller.
+    body = {"mediaType": "voice", "queue": centre.queue("Unstaffed"), "customer": {"email": maya.email}}
+    call = centre.admin.post("/conversations", body)["id"]
+    task = work.item(work.worktype(), "Refund the lamp", conversation=call)
+    centre.admin.post(f"/conversations/{call}/end")
+    assert "customerId" not in work.read(task)
+
+    until_equal(lambda: {each["id"] for each in centre.admin.get(f"{maya.path}/report")["conversations"]}, {call, task})
+    erasure = centre.admin.delete(maya.path)
+    assert erasure["state"] == "erasing"
+    centre.admin.post(f"/workitems/{task}/cancel")
+
+    wait_for_erasure(centre.admin, erasure)
+    assert [centre.conversation(id)["identification"] for id in (call, task)] == ["forgotten"] * 2
+
+
+def test_a_conversation_has_at_most_a_hundred_tasks(centre, work):
+    body = {"worktype": work.worktype(), "name": "Call back", "conversation": centre.abandoned()}
+    for _ in range(100):
+        centre.admin.post("/workitems", body)
+
+    until(lambda: centre.admin.request("POST", "/workitems", body).status_code == 422, "the refusal")
+    assert "already has 100 tasks" in centre.admin.request("POST", "/workitems", body).text
