@@ -44,6 +44,21 @@ def test_the_health_page_follows_trunks_and_phones(calls, centre, people):
     assert_accessible(page)
 
 
+def test_a_trunks_page_shows_why_its_test_call_has_failed(calls, centre, people):
+    carrier = calls.trunk(response=403, callerId=calls.number())
+    page = people.signed_in(centre.user("Ada", ["admin"]), f"/admin/trunks/{carrier.trunk}")
+
+    page.get_by_role("button", name="Place test call").click()
+
+    expect(page.get_by_text("The test call has failed.")).to_be_visible()
+    checks = page.get_by_role("list", name="Checks").get_by_role("listitem")
+    expect(checks.first).to_contain_text("The carrier has responded with 403")
+    page.get_by_text(re.compile(r"SIP messages \(\d\)")).click()
+    page.get_by_text(re.compile("^INVITE sip:")).first.click()
+    expect(page.get_by_text("m=audio")).to_be_visible()
+    assert_accessible(page)
+
+
 def test_a_paused_recording_plays_in_parts(calls, centre, ivr, people, sue):
     ann = calls.agent("Ann Lee", ivr.queue)
     call, conversation = calls.connect(ivr.number(recording="announce"), ann)

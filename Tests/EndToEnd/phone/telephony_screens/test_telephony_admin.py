@@ -94,7 +94,7 @@ def test_a_trunks_mistakes_appear_at_their_fields(centre, people):
     screen.field("Transport").select_option(label="UDP")
     screen.field("Authentication").select_option(label="IP address")
     screen.button("Add address").click()
-    screen.field("Address 1").fill("everywhere")
+    screen.field("Address 1").fill("0.0.0.0/0")
     screen.button("Create").click()
     expect(screen.field("Host")).to_have_accessible_description(re.compile("without sip: or a port"))
     expect(screen.field("Address 1")).to_have_accessible_description(re.compile("an IP address or a range"))
@@ -103,6 +103,27 @@ def test_a_trunks_mistakes_appear_at_their_fields(centre, people):
     admin_page.save(screen.page)
     screen.page.goto(f"/admin/trunks?q={centre.division}")
     expect(screen.cells("Trunks")).to_have_text([centre.id("Carrier"), "127.0.0.1", "UDP", "–", "–"])
+
+
+def test_a_preset_fills_in_a_new_trunk_and_replaces_an_earlier_one(centre, people):
+    screen = open_admin(centre, people, "trunks/~new")
+    screen.button("Twilio").click()
+    expect(screen.page.get_by_text("turn on Secure Trunking")).to_be_visible()
+    expect(screen.field("New calls a second")).to_have_value("1")
+    screen.button("Telnyx").click()
+    expect(screen.field("Host")).to_have_value("sip.telnyx.com")
+    screen.button("Carrier with registration").click()
+    expect(screen.field("Host")).to_have_value("")
+    assert_accessible(screen.page)
+    account = {"Name": centre.id("Carrier"), "Host": "127.0.0.1", "User name": "ann@carrier.test", "Password": "secret"}
+    for field, value in account.items():
+        screen.field(field).fill(value)
+    admin_page.save(screen.page)
+
+    trunk = centre.admin.get(f"/trunks/{centre.id('Carrier')}")
+    (preset,) = (each for each in centre.admin.get("/telephony/trunk-presets")["items"] if each["id"] == "registering")
+    assert trunk.items() >= preset["settings"].items()
+    assert "callsPerSecond" not in trunk
 
 
 def test_every_form_is_accessible_at_phone_width(centre, people):

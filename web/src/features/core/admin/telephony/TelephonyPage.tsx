@@ -73,6 +73,14 @@ function Health({ health }: { health: TelephonyHealth }) {
         <Program name="asterisk" health={health} />
         <Program name="rtpengine" health={health} />
       </ReportColumns>
+      {trunks.map(
+        ({ id, name, problem }) =>
+          problem && (
+            <Banner key={id} tone="danger">
+              {t("trunkProblem", { name, problem })}
+            </Banner>
+          ),
+      )}
       <ReportColumns>
         <Peers kind="trunks" title={t("trunks")} peers={trunks} empty={t("noTrunks")} create={t("newTrunk")} />
         <Peers kind="desk-phones" title={t("phones")} peers={phones} empty={t("noPhones")} create={t("newPhone")} />

@@ -7,35 +7,7 @@ import { t as adminText } from "../texts";
 import { byId, namesIn, namesOf, readPeers, stateColumn, transportColumn, transportLabels } from "./cells";
 import { PromptAudio, PromptPlayer } from "./PromptAudio";
 import { t } from "./texts";
-
-const trunks: Design = {
-  readForList: (signal) => readPeers("trunks", signal),
-  columns: (snapshot) => [
-    { header: t("peer"), secondary: true, cell: ({ host, port }) => [host, port].filter(Boolean).join(":") },
-    transportColumn,
-    { header: t("maximumChannels"), secondary: true, cell: ({ maximumChannels }) => String(maximumChannels ?? "–") },
-    stateColumn(snapshot),
-  ],
-  hints: {
-    transport: { labels: transportLabels },
-    authentication: { labels: { digest: t("authentication.digest"), address: t("authentication.address") } },
-    password: { description: t("trunkPasswordHint") },
-    addresses: { title: t("addresses"), items: { title: t("address") } },
-    maximumChannels: { title: t("maximumChannels") },
-    codecs: { items: { labels: { ulaw: "G.711 µ-law", alaw: "G.711 A-law", g722: "G.722" } } },
-  },
-  sections: [
-    { title: t("peer"), description: t("peerAbout"), fields: ["name", "host", "port", "enabled", "checksHealth"] },
-    {
-      title: t("security"),
-      fields: ["transport", "srtp", "authentication", "username", "password", "registers", "addresses"],
-    },
-    {
-      title: t("trunkCalls"),
-      fields: ["maximumChannels", "codecs", "callerId", "passesCallerId", "plusPrefix", "numberFormat"],
-    },
-  ],
-};
+import { trunks } from "./trunkDesign";
 
 const deskPhones: Design = {
   readForList: async (signal) =>

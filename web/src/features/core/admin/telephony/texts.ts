@@ -24,6 +24,7 @@ export const t = defineTexts({
   phones: "Desk phones",
   noTrunks: "No trunk is enabled, so no outside call can arrive or leave.",
   noPhones: "There are no desk phones. Users can also take calls in their browser.",
+  trunkProblem: "{name}: {problem}",
   newTrunk: "New trunk",
   newPhone: "New desk phone",
   name: "Name",
