@@ -28,6 +28,8 @@ class Stack:
 
     # The tests set this, because fewer shards are cheaper. Benchmarks keep the product's default.
     shards: int | None = None
+    # A command that starts `tandemctl dev`, which it gets as further arguments.
+    launcher: Sequence[str] = ()
 
     def __init__(
         self, nodes: int = 1, test_clock: bool = False, sample: bool = False, on_disk: bool = False, voice: bool = False
@@ -76,7 +78,7 @@ class Stack:
         is_new = not (self.directory / "data").exists()
         if self.shards and is_new:
             location += ["--shards", str(self.shards)]
-        self._dev = Child([program("tandemctl"), "dev", *location, *self._options], log)
+        self._dev = Child([*self.launcher, program("tandemctl"), "dev", *location, *self._options], log)
 
         def has_started() -> bool:
             self._dev.check_running()

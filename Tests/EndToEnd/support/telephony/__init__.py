@@ -13,6 +13,7 @@
 | `carrier`   | `Carrier`, which places and receives any number of calls, and `Call`                       |
 | `pbx`       | `Pbx`: another phone system, with a user, a menu and a carrier                             |
 | `peers`     | `SilentPeer`, which never responds, and `Registrar`                                        |
+| `kamailio`  | `Carriers`: one for each trunk preset, behind the NAT of a `network`                       |
 | `malformed` | `send_malformed`                                                                           |
 | `webrtc`    | `chromium_with_microphone`, and `PageAudio` for the audio that a page plays                |
 
