@@ -18,6 +18,9 @@ from support.waiting import until
 class Nodes:
     """Runs while it is entered as a context manager. `data` holds settings of the nodes' `data` section."""
 
+    # Earlier releases lack the option for it.
+    records_redactions = False
+
     def __init__(self, count: int, shards: int, test_clock: bool = False, **data: int) -> None:
         self.directory = temporary_folder()
         self.names = [f"n{number}" for number in range(1, count + 1)]
@@ -60,6 +63,10 @@ class Nodes:
     def link_port(self, name: str) -> int:
         return reserve_port()
 
+    def backups(self, name: str) -> Path:
+        """Returns the folder of backups on the node's machine, which does not exist at first."""
+        return self.directory / f"{name}-backups"
+
     def launcher(self, name: str) -> list[str | Path]:
         """Returns the command that starts one of Tandem's programs."""
         return [program(name)]
@@ -67,6 +74,8 @@ class Nodes:
     def start(self, *names: str) -> None:
         for name in names:
             command = [*self.launcher("tandem-node"), "--config", f"{name}.yaml", *self._options]
+            if self.records_redactions:
+                command += ["--backups", self.backups(name)]
             self._children[name] = Child(command, self.directory / f"{name}.log", self.directory)
 
         def are_ready() -> bool:

@@ -1,5 +1,7 @@
 """A redaction removes one message, note or file from every place."""
 
+import threading
+
 import pytest
 from playwright.sync_api import expect
 
@@ -19,12 +21,14 @@ from support.marker import new_marker, traces
 from support.providers.mail import Mail
 from support.providers.open_messaging import OpenMessaging
 from support.providers.open_social import OpenSocial
+from support.providers.telegram import Telegram
 from support.quality import Quality
 from support.sms import serve
-from support.waiting import until, until_equal
+from support.waiting import TIMEOUT_SECONDS, until, until_equal
 from support.widget_page import WidgetPage
 
 REDACTED = "[Redacted]"
+NOT_SENT = "It was redacted before it was sent."
 
 
 @pytest.fixture
@@ -64,6 +68,7 @@ def test_a_message_leaves_the_transcript_and_everything_derived_from_it(stack, c
     segment = centre.conversation(chat.id)["segments"][0]["id"]
     agent.api.post(f"/segments/{segment}/wrap-up", {"code": assisted.codes["Refund"], "notes": f"{secret}. Refunded."})
     interaction = quality.analysed(chat.id)
+    until(lambda: "ending" in agent.api.get(f"{chat.path}/summaries")["botSessions"][0], "the bot's summary")
     copies = {"assist_examples", "bot_sessions", "knowledge_queries", "quality_transcripts", "search_conversations"}
     until_equal(
         lambda: (copies | ({"assist_summaries"} if marker in summary else set())) - set(traces(stack, marker)), set()
@@ -110,7 +115,7 @@ def test_a_file_or_a_note_goes_alone(stack, centre, supervisor):
     assert [note["text"] for note in chat.agent.api.get(f"{chat.path}/notes")["items"]] == ["Kept", REDACTED]
 
 
-def test_a_mail_loses_its_subject_its_html_its_files_and_its_original(stack, centre, supervisor):
+def test_a_mail_loses_its_subject_its_html_and_its_files(stack, centre, supervisor):
     received, sent = new_marker(), new_marker()
     with Mail(centre) as mail:
         message = mail.connect(centre.queue()).compose(mail.new_customer(), received, subject=f"Key {received}")
@@ -160,12 +165,56 @@ def test_a_line_of_a_call_is_redacted(stack, centre, supervisor):
 def test_a_reply_that_has_not_left_is_not_sent(centre, supervisor):
     with OpenMessaging(centre) as provider:
         customer, agent = serve(provider)
+        # The fault lasts until the end, because a request that is already on its way cannot be recalled.
         with provider.failing():
             number = agent.reply("Meant for somebody else")
             redact(supervisor, agent.conversation, message=number)
-        assert agent.expect_delivery(number, "failed")["reason"] == "It was redacted before it was sent."
+            assert agent.expect_delivery(number, "failed")["reason"] == NOT_SENT
         agent.reply("Sorry")
         until_equal(lambda: provider.texts(customer), ["Sorry"])
+
+
+def test_the_remaining_parts_of_a_reply_are_not_sent(centre, supervisor):
+    has_arrived, is_redacted = threading.Event(), threading.Event()
+    with Telegram(centre) as provider:
+        customer, agent = serve(provider)
+
+        def respond(request):
+            if request.path.endswith("/sendMessage"):
+                has_arrived.set()
+                is_redacted.wait(TIMEOUT_SECONDS)
+            return provider.respond(request)
+
+        provider.server.respond = respond
+        number = agent.reply("a" * 4_096 + " The password")
+        assert has_arrived.wait(TIMEOUT_SECONDS)
+        redact(supervisor, agent.conversation, message=number)
+        is_redacted.set()
+
+        assert agent.expect_delivery(number, "failed")["reason"] == NOT_SENT
+        assert set(provider.texts(customer)) == {"a" * 4_096}
+
+
+def test_a_summary_has_no_markup_and_its_copy_in_the_notes_is_redacted(centre, supervisor):
+    assisted = Assisted(centre)
+    assisted.copilot()
+    chat = assisted.chat("My *star* account is locked")
+    chat.reply("**Your new code is `4821`.** Enter it _now_ at [the shop](https://shop.example/a_b).")
+    chat.end()
+    summary = chat.propose()["summary"]["text"]
+    assert summary.splitlines() == [
+        "Customer: My *star* account is locked",
+        "Agent: Your new code is 4821.",
+        "Agent: Enter it now at the shop (https://shop.example/a_b).",
+    ]
+    chat.agent.api.post(
+        f"/segments/{chat.segment()['id']}/wrap-up", {"code": assisted.codes["Refund"], "notes": summary}
+    )
+
+    redact(supervisor, chat.id, message=2)
+
+    notes = f"Customer: My *star* account is locked\nAgent: {REDACTED}.\nAgent: {REDACTED}."
+    assert notes in chat.segment().values()
 
 
 def test_it_is_refused_under_a_legal_hold_without_the_right_and_for_what_does_not_exist(
@@ -176,6 +225,7 @@ def test_it_is_refused_under_a_legal_hold_without_the_right_and_for_what_does_no
     refused(chat.agent.api.request("POST", path, {"message": 1}), 403)
     refused(other_centre.user("Olga", ["supervisor"]).api.request("POST", path, {"message": 1}), 404)
     bad = [({}, "/message"), ({"message": 2}, "/message"), ({"message": 1, "file": 0}, "/file")]
+    bad.append(({"message": 1, "file": 0, "only": "text"}, "/only"))
     for body, pointer in [*bad, ({"message": 1, "record": "note/1"}, "/record"), ({"record": "a b"}, "/record")]:
         assert pointers(supervisor.api.request("POST", path, body)) == [pointer]
 
