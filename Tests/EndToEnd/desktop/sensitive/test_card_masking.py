@@ -28,8 +28,10 @@ def texts(centre, conversation):
 
 
 def original_of(agent, number=1):
-    received = next(
-        item for item in agent.user.api.get(f"{agent.path}/channel")["received"] if item["number"] == number
+    # A mail's details follow its message.
+    [received] = until(
+        lambda: [item for item in agent.user.api.get(f"{agent.path}/channel")["received"] if item["number"] == number],
+        f"the details of mail {number}",
     )
     return parse(agent.user.api.request("GET", f"{agent.path}/files/{received['details']['original']}").content)
 
