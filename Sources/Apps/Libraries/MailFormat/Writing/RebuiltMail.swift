@@ -102,17 +102,16 @@ package struct RebuiltMail {
             let start = String(decoding: line.prefix(12), as: UTF8.self).lowercased()
             return start.hasPrefix("in-reply-to:") || start.hasPrefix("references:")
         }
-        let texts = (pieces + words).filter { !$0.prefix(1_000).contains(0) }.map {
-            String(decoding: $0, as: UTF8.self)
+        func texts(_ decoded: [[UInt8]]) -> [String] {
+            decoded.filter { !$0.prefix(1_000).contains(0) }.map { String(decoding: $0, as: UTF8.self) }
         }
-        let names = texts.suffix(words.count) + roughFileNames(in: lines)
-        return names.contains { mask.fileName($0) != $0 }
-            || texts.contains { text in
-                mask.html(text) != text
-                    || isReply
-                        && text.split { $0.isNewline || $0 == ">" || $0 == "<" }.contains {
-                            mask.dependsOnEarlier(String($0))
-                        }
+        let bodies = texts(pieces)
+        let headers = texts(words)
+        if (headers + roughFileNames(in: lines)).contains(where: { mask.fileName($0) != $0 }) { return true }
+        if (bodies + headers).contains(where: { mask.html($0) != $0 }) { return true }
+        return isReply
+            && bodies.contains { body in
+                body.split { $0.isNewline || $0 == ">" || $0 == "<" }.contains { mask.dependsOnEarlier(String($0)) }
             }
     }
 
