@@ -78,6 +78,37 @@ def test_pictures_are_dropped_chosen_and_deleted_and_undo_brings_them_back(peopl
     assert (pictures_of(sent), sent.sent.files) == ([png(2), png(1)], [b"label"])
 
 
+def test_undo_and_an_upload_outlast_a_note_and_another_page(people, mailbox):
+    mail = MailPage.of(people, serve(mailbox, quoteHistory=False))
+    upload = HeldRequests(mail.page, "**/files?name=shot-1.png")
+    mail.paste(text="One")
+    mail.paste(text=" two")
+    mail.choose_picture(picture(1))
+    mail.page.keyboard.press("Alt+n")
+    expect(mail.editor).to_have_count(0)
+    with mail.page.expect_response("**/files?name=shot-1.png"):
+        upload.release()
+    mail.page.keyboard.press("Alt+r")
+    mail.expect_saved()
+    expect(mail.editor.get_by_alt_text("shot-1.png")).to_be_visible()
+
+    mail.editor.press("Control+z")
+    mail.editor.press("Control+z")
+    expect(mail.editor).to_have_text("One")
+    mail.page.get_by_role("navigation", name="Main").get_by_role("link", name="Colleagues").click()
+    expect(mail.editor).to_have_count(0)
+    mail.page.go_back()
+    mail.editor.press("Control+Shift+z")
+    mail.editor.press("Control+Shift+z")
+    mail.send()
+
+    [sent] = mailbox.expect(1)
+    assert (text_of(sent), pictures_of(sent)) == ("One two[shot-1.png]", [png(1)])
+    mail.editor.press("Control+z")
+    mail.write("New")
+    expect(mail.editor).to_have_text("New")
+
+
 def test_a_formatted_draft_survives_a_reload_agrees_across_tabs_and_leaves_with_the_end(people, mailbox):
     agent = serve(mailbox, quoteHistory=False)
     first = MailPage.of(people, agent)
@@ -106,6 +137,20 @@ def test_a_formatted_draft_survives_a_reload_agrees_across_tabs_and_leaves_with_
     assert text_of(sent) == "One[shot-1.png] two"
     expect(second.desktop.state).to_have_text("Ended")
     expect(second.desktop.conversation.get_by_label("Your unsent draft")).to_have_count(0)
+
+
+def test_a_draft_reaches_another_browser_without_its_focus(people, mailbox):
+    agent = serve(mailbox, quoteHistory=False)
+    first, second = MailPage.of(people, agent), MailPage.of(people, agent)
+
+    first.paste(text="One")
+    expect(second.editor).to_have_text("One")
+    second.paste(text=" two")
+    expect(first.editor).to_have_text("One two")
+    first.send()
+
+    expect(second.editor).to_have_text("")
+    assert text_of(mailbox.expect(1)[0]) == "One two"
 
 
 def test_a_standard_response_is_formatted_and_its_placeholder_must_be_filled(centre, people, mailbox):
@@ -160,7 +205,7 @@ def test_recipients_are_completed_and_a_sent_mail_is_forwarded(centre, other_cen
     mail.page.keyboard.press("Enter")
     mail.page.keyboard.type("carr")
     mail.completions.filter(has_text=DEPOT).click()
-    mail.send()
+    mail.send("For you.")
 
     forward = mailbox.expect(2)[1]
     assert (forward.envelope.rcpt_tos, forward["Subject"]) == ([centre.email("lind"), DEPOT], "Fwd: Re: My order")

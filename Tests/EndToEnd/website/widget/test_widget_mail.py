@@ -1,4 +1,4 @@
-"""A visitor who has left: what the agent sees, and the unread replies by mail."""
+"""A visitor who has left: what the agent sees, the unread replies by mail, and the answers to those."""
 
 import re
 
@@ -9,9 +9,12 @@ from support.api import Api, pointers, refused
 from support.browser import assert_accessible
 from support.browser_chat import go_on_queue
 from support.centre import Chat
+from support.channels import ChannelAgent
+from support.images import png
+from support.mail_page import MailPage
 from support.providers.mail import Mail, text_of
 from support.signed_identity import SIGNING, identify, sign
-from support.waiting import until
+from support.waiting import until, until_equal
 from support.widget_page import WidgetPage
 
 pytestmark = pytest.mark.moves_clock
@@ -171,3 +174,69 @@ def test_a_deployment_needs_a_mailbox_of_its_division_that_can_send(centre, othe
     for mailbox in (mail.id, other_centre.create("mailboxes", "Inbox", **own), "unknown"):
         document = other_centre.admin.get(path) | {"mailbox": mailbox}
         assert pointers(other_centre.admin.request("PUT", path, document)) == ["/mailbox"]
+
+
+def mailed_reply(stack, chat, mail, count=1):
+    reply(chat, "It is in stock.")
+    return next_mail(stack, mail, count)
+
+
+def answer(mail, sent, text, sender=None):
+    quoted = f"{text}\n\nOn Mon, 2 Mar 2026 at 10:00, Help <{mail.address}> wrote:\n> It is in stock."
+    return mail.compose(sender or sent["To"], quoted, f"Re: {sent['Subject']}", answering=sent)
+
+
+def end(centre, chat):
+    chat.agent.api.post(f"{chat.path}/end")
+    centre.wait_for_state(chat.id, "ended")
+
+
+@pytest.mark.parametrize("mode", ["chat", "messaging"])
+def test_an_answer_by_mail_continues_the_chat_once_and_only_from_its_recipient(stack, centre, mail, mode):
+    chat = connect(centre, mail, mode, identity=sign(centre, "maya"))
+    sent = mailed_reply(stack, chat, mail)
+    own = answer(mail, sent, "I will take it.")
+    own.add_attachment(png(1), "image", "png", filename="tent.png")
+    own.set_boundary("=_part")
+    for each in (own, own, answer(mail, sent, "In green, please.")):
+        mail.deliver(each)
+    mail.deliver(answer(mail, sent, "Send it to me.", sender=centre.email("eve")))
+
+    until_equal(chat.visitor.texts, ["Hello", "It is in stock.", "I will take it.", "In green, please."])
+    [file] = chat.visitor.messages()[2]["attachments"]
+    assert chat.agent.api.request("GET", f"{chat.path}/files/{file['file']}").content == png(1)
+    [stranger] = centre.conversations(centre.id("Mail"), 1)
+    until_equal(lambda: centre.transcript(stranger), [("customer", "Send it to me.")])
+    assert "answersChat" not in centre.conversation(stranger)["attributes"]
+
+
+def test_an_answer_by_mail_reopens_an_ended_messaging_conversation(stack, centre, mail):
+    chat = connect(centre, mail, identity=sign(centre, "maya"))
+    sent = mailed_reply(stack, chat, mail)
+    end(centre, chat)
+    mail.deliver(answer(mail, sent, "One more thing."))
+
+    until_equal(lambda: centre.transcript(chat.id)[-1], ("customer", "One more thing."))
+    assert centre.conversation(chat.id)["state"] != "ended"
+
+
+@pytest.mark.parametrize("is_signed_in", [True, False])
+def test_the_answer_to_an_ended_chat_names_it_and_has_the_same_customer(stack, centre, people, mail, is_signed_in):
+    # The site's record has no address, so the mail's sender alone would be another customer.
+    chat = connect(centre, mail, "chat", **{"identity": sign(centre, "maya", email=None)} if is_signed_in else {})
+    chat.visitor.api.post("/widget/mail-address", {"email": centre.email("maya")})
+    assert Api(centre.url).http.post(link(next_mail(stack, mail, 1), "/chat-mail/")).is_success
+    sent = mailed_reply(stack, chat, mail, 2)
+    end(centre, chat)
+    mail.deliver(answer(mail, sent, "I will take it."))
+    agent = ChannelAgent(centre, centre.id("Mail"), name="Bob Ray")
+    agent.accept()
+
+    answered, before = centre.conversation(agent.conversation), centre.conversation(chat.id)
+    assert answered["attributes"]["answersChat"] == chat.id and answered["customerId"] == before["customerId"]
+    assert bool(before.get("customerUnverified")) != is_signed_in
+    desktop = MailPage.of(people, agent).desktop
+    expect(desktop.page.get_by_role("button", name="Read the chat")).to_be_in_viewport()
+    assert_accessible(desktop.page)
+    desktop.page.get_by_role("button", name="Read the chat").click()
+    expect(desktop.page.get_by_role("dialog")).to_contain_text("It is in stock.")

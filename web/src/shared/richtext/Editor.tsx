@@ -1,6 +1,7 @@
 import { useImperativeHandle, useLayoutEffect, useRef, useState } from "react";
 import { createPortal } from "react-dom";
-import { Editing } from "./Editing";
+import type { Editing } from "./Editing";
+import { EditorHost } from "./EditorHost";
 import { Toolbar } from "./Toolbar";
 import type { EditorProps } from "./types";
 
@@ -15,10 +16,11 @@ export function Editor(props: EditorProps) {
   });
   useLayoutEffect(() => {
     if (!parent.current) return;
-    const created = new Editing(parent.current, () => latest.current);
-    setEditing(created);
-    if (latest.current.takesFocus?.()) created.focus();
-    return () => created.destroy();
+    const { historyKey, takesFocus } = latest.current;
+    const host = EditorHost.show(parent.current, () => latest.current);
+    setEditing(host.editing);
+    if (takesFocus?.()) host.editing.focus();
+    return () => host.hide(historyKey);
   }, []);
   useLayoutEffect(() => editing?.show(html), [editing, html]);
   useImperativeHandle(handle, () => ({

@@ -31,6 +31,8 @@ export interface EditorProps {
   html: string;
   onChange: (content: RichText) => void;
   pictures: PictureStore;
+  /** An editor that appears again with the same key continues its undo history. It must not change while shown. */
+  historyKey?: string;
   /** Gets pasted and dropped files that are no pictures. */
   onFiles?: (files: File[]) => void;
   /** Gets each key first, and returns whether it has handled it. */

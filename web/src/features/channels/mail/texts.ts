@@ -14,8 +14,6 @@ export const t = defineTexts({
   remoteFailed: "Not all pictures could be loaded. {reason}",
   hasAttachments: "Has attachments",
   isAnswered: "In your draft",
-  forwardedHeading: "---------- Forwarded message ----------",
-  date: "Date",
   showQuoted: "Show quoted text",
   hideQuoted: "Hide quoted text",
   showPlain: "Show plain text",

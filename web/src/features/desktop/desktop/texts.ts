@@ -284,6 +284,8 @@ export const t = defineTexts({
   recentContacts: { one: "1 contact in 7 days", other: "{count} contacts in 7 days" },
   abandonedContacts: "{count} abandoned",
   unverified: "Unverified",
+  answersChat: "This mail answers a chat",
+  readChat: "Read the chat",
   unverifiedHint: "Anyone can enter these details. Confirm who they are before you share account details.",
   hiddenCustomer: "Matches a customer of another division",
   confirmIdentity: "Confirm identity",

@@ -43,7 +43,8 @@ async function library(): Promise<Library> {
 export async function openPdf(file: Blob, signal: AbortSignal): Promise<Pdf> {
   const [{ getDocument }, content] = await Promise.all([library(), file.arrayBuffer()]);
   if (signal.aborted) throw signal.reason;
-  // With evaluation, this version would run code from a crafted font (CVE-2024-4367). The page's policy forbids it too.
+  // Debian's PDF.js 2.14 has no fix for CVE-2024-4367: it compiles a font's `FontMatrix` into a function. It does so
+  // only with `isEvalSupported`, and the page's policy forbids that too. `test_pdf_preview.py` checks each defence.
   const task = getDocument({ data: new Uint8Array(content), isEvalSupported: false, maxImageSize: maxImagePixels });
   signal.addEventListener("abort", () => task.destroy());
   return task.promise;

@@ -1,4 +1,5 @@
 import { useImperativeHandle, useRef } from "react";
+import { useSession } from "../../../../shared/api";
 import { pictureSource, type ReplyEditorProps, replyHtml, withHtml } from "../../../../shared/channels";
 import { readStoredFile, storedFileAddress, storedFileReference } from "../../../../shared/conversation";
 import { type EditorHandle, type PictureStore, type RichText, RichTextEditor } from "../../../../shared/richtext";
@@ -10,6 +11,7 @@ const referenceOf = (source: string) => storedFileReference(source.replace(/^cid
 /** The text of the next mail. Its pictures are files of the draft, to which the HTML refers by id. */
 export function MailEditor({ attach, handle, settings, ...composer }: ReplyEditorProps) {
   const { conversation, draft, onChange } = composer;
+  const historyKey = `${useSession().user.id} ${conversation}`;
   const editor = useRef<EditorHandle>(null);
   useImperativeHandle(handle, () => ({
     reveal: () => {
@@ -35,6 +37,8 @@ export function MailEditor({ attach, handle, settings, ...composer }: ReplyEdito
   return (
     <RichTextEditor
       {...settings}
+      key={historyKey}
+      historyKey={historyKey}
       handle={editor}
       html={replyHtml(draft)}
       onChange={change}

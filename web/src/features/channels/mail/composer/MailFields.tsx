@@ -10,7 +10,7 @@ import { t } from "../texts";
 import { defaultTarget, useMailDefaults } from "../useMail";
 import { AddressField } from "./AddressField";
 import { ReturnedMail } from "./ReturnedMail";
-import { actions, responding } from "./responding";
+import { type Action, actions, responding } from "./responding";
 import { openComposer, useComposerSize } from "./size";
 import { useServerDraft } from "./useServerDraft";
 import "./MailFields.css";
@@ -94,6 +94,11 @@ function Controls(props: ChannelComposerProps) {
   const [size, setSize] = useComposerSize(conversation);
   const draftState = useServerDraft(props);
   const isCollapsed = size === "collapsed";
+  const choose = (action: Action | undefined) => {
+    // A sent mail can only be forwarded, so a reply goes to the customer again.
+    const isReceived = channel.received.some(({ number }) => number === options?.inReplyTo);
+    onChange(responding(draft, isReceived ? options?.inReplyTo : undefined, { action }));
+  };
   return (
     <div className="mail-controls" data-size={size}>
       <span className="truncate">{isCollapsed ? draft.reply.slice(0, 200) : draftState && t(draftState)}</span>
@@ -101,9 +106,7 @@ function Controls(props: ChannelComposerProps) {
         <Select
           aria-label={t("action")}
           value={options?.mail?.action ?? "reply"}
-          onChange={({ target }) =>
-            onChange(responding(draft, options?.inReplyTo, { action: actions[target.selectedIndex] }))
-          }
+          onChange={({ target }) => choose(actions[target.selectedIndex])}
         >
           {actions.map((each) => (
             <option key={each} value={each}>

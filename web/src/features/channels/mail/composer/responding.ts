@@ -1,8 +1,5 @@
-import type { Attachment, MailHeading, MailOptions, OutgoingMail } from "../../../../shared/api/generated";
-import { type ReplyDraft, replyHtml, withHtml } from "../../../../shared/channels";
-import { htmlOfText } from "../../../../shared/richtext";
-import { formatDateTime } from "../../../../shared/text";
-import { t } from "../texts";
+import type { MailHeading, MailOptions, OutgoingMail, ReceivedMessage } from "../../../../shared/api/generated";
+import { type ReplyDraft, withHtml } from "../../../../shared/channels";
 
 export type Action = MailHeading["action"];
 export const actions: Action[] = ["reply", "replyAll", "forward"];
@@ -16,33 +13,16 @@ export function responding(
   return { options: withHtml({ ...options, inReplyTo, mail }, options?.mail?.html ?? undefined) };
 }
 
-/** Writes again to the recipients of a sent mail. */
-export function followingUp(draft: ReplyDraft, { inReplyTo, heading }: OutgoingMail, action: Action) {
+/** Forwards a sent mail, or writes again to its recipients. */
+export function followingUp(
+  draft: ReplyDraft,
+  { number, inReplyTo, heading }: OutgoingMail,
+  action: Action,
+  received: readonly ReceivedMessage[],
+) {
+  if (action === "forward") return responding(draft, number, { action });
   const { to, cc, subject } = heading;
-  return responding(draft, inReplyTo, { action: "reply", to, cc: action === "replyAll" ? cc : undefined, subject });
-}
-
-interface SentContent {
-  sender: string;
-  time: string;
-  text: string;
-  html?: string | null;
-  attachments: readonly Attachment[];
-}
-
-/** Puts a sent mail below the draft's content, as a new mail: the server stores only received mail as an original. */
-export function forwarding(draft: ReplyDraft, mail: OutgoingMail, sent: SentContent): Partial<ReplyDraft> {
-  const { subject, to } = mail.heading;
-  const fields = { from: sent.sender, date: formatDateTime(sent.time), subject, to: to.join(", ") };
-  const lines = (["from", "date", "subject", "to"] as const).map((name) => `${t(name)}: ${fields[name]}`);
-  const heading = ["", t("forwardedHeading"), ...lines, ""].join("\n");
-  const html = (replyHtml(draft) || htmlOfText(" ")) + htmlOfText(heading) + (sent.html ?? htmlOfText(sent.text));
-  const added = sent.attachments.filter(
-    ({ url, redacted }) => !redacted && !draft.attachments.some((each) => each.url === url),
-  );
-  return {
-    reply: [draft.reply, heading, sent.text].join("\n"),
-    attachments: [...draft.attachments, ...added],
-    options: withHtml({ inReplyTo: mail.inReplyTo, mail: { to: [], subject: `Fwd: ${subject}` } }, html),
-  };
+  // A forward's number can be that of a sent mail, which cannot be answered.
+  const answered = received.find((each) => each.number === inReplyTo)?.number;
+  return responding(draft, answered, { action: "reply", to, cc: action === "replyAll" ? cc : undefined, subject });
 }

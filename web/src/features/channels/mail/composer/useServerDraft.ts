@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { flushSync } from "react-dom";
-import { api } from "../../../../shared/api";
+import { api, events } from "../../../../shared/api";
 import type { NewMailDraft } from "../../../../shared/api/generated";
 import type { ChannelComposerProps, ReplyDraft } from "../../../../shared/channels";
 import { storedFileId } from "../../../../shared/conversation";
@@ -11,6 +11,17 @@ const saveIntervalMs = 1500;
 
 /** The tab's requests for drafts run one at a time, so that an older text never replaces a newer one. */
 let lastRequest: Promise<unknown> = Promise.resolve();
+
+/** The saves of this tab whose `mailDraft` frame has not come back yet. Those frames need no read. */
+let ownSaves = 0;
+
+async function store(id: string, draft: ReplyDraft): Promise<void> {
+  ownSaves += 1;
+  await api.put("/conversations/{id}/mail-draft", { path: { id }, body: contentOf(draft) }).catch((error) => {
+    ownSaves = 0;
+    throw error;
+  });
+}
 
 /** Leaves out the addresses that the server's schema would refuse, such as the first letter of one. */
 function contentOf({ reply, attachments, options }: ReplyDraft): NewMailDraft {
@@ -36,11 +47,10 @@ const isChanged = (draft: ReplyDraft) => checksum(draft) !== (draft.savedAs ?? e
 
 /** Clears the server's draft. After a failure, the composer shows it again if the conversation returns. */
 export function clearServerDraft(id: string): void {
-  const clear = () => api.put("/conversations/{id}/mail-draft", { path: { id }, body: contentOf(empty) });
-  lastRequest = lastRequest.then(clear).catch(() => undefined);
+  lastRequest = lastRequest.then(() => store(id, empty)).catch(() => undefined);
 }
 
-/** Saves the draft on the server, and takes the server's draft unless this browser has unsaved changes. */
+/** Saves the draft on the server, and follows the server's draft unless this browser has unsaved changes. */
 export function useServerDraft({ conversation: id, draft, onChange, isEditedElsewhere }: ChannelComposerProps) {
   const [hasFailed, setFailed] = useState(false);
   const current = useLatest(() => draft);
@@ -56,17 +66,20 @@ export function useServerDraft({ conversation: id, draft, onChange, isEditedElse
       const saving = current();
       // The tab that made the change saves it, unless the agent has come to this one.
       if (!isChanged(saving) || (isEditedElsewhere() && !hasFocus)) return;
-      await api.put("/conversations/{id}/mail-draft", { path: { id }, body: contentOf(saving) });
+      await store(id, saving);
       // The next request must see the new checksum.
       flushSync(() => onChange({ savedAs: checksum(saving) }));
     }),
   );
   const load = useLatest((signal: AbortSignal) =>
     enqueue(async () => {
+      const before = current().savedAs;
       const { text, files, options } = await api.get("/conversations/{id}/mail-draft", { path: { id }, signal });
       const stored = { reply: text, attachments: files, options };
       const savedAs = checksum(stored);
-      if (!isChanged(current()) && savedAs !== checksum(current())) onChange({ ...stored, savedAs });
+      // Another tab of this browser may have saved a newer draft during the request.
+      const isUpToDate = !isChanged(current()) && current().savedAs === before;
+      if (isUpToDate && savedAs !== checksum(current())) onChange({ ...stored, savedAs });
     }),
   );
 
@@ -76,7 +89,14 @@ export function useServerDraft({ conversation: id, draft, onChange, isEditedElse
     const keepSaving = (): number => setTimeout(() => signal.aborted || save().then(keepSaving), saveIntervalMs);
     load(signal).then(keepSaving);
     addEventListener("focus", () => save(true).then(() => load(signal)), { signal });
+    ownSaves = 0;
+    const unsubscribe = events.subscribe(({ type }) => {
+      if (type === "ready" || type === "reset") ownSaves = 0;
+      if (type === "mailDraft" && ownSaves > 0) ownSaves -= 1;
+      else if (type === "mailDraft" || type === "ready" || type === "reset") load(signal);
+    });
     return () => {
+      unsubscribe();
       controller.abort();
       save();
     };

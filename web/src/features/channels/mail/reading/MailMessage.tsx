@@ -15,8 +15,7 @@ export function MailMessage(props: ChannelMessageProps) {
   const startsCollapsed = number < (useContext(ReadingContext)?.openFrom ?? 0);
   const mail = { conversation, author, time, timeZone, text, attachments, startsCollapsed };
   if (received) return <ReceivedMail {...mail} received={received} />;
-  const { name, address } = props.channel.account;
-  return <SentMail {...mail} sender={`${name} <${address}>`} mail={from === "agent" ? sent : undefined} />;
+  return <SentMail {...mail} received={props.channel.received} mail={from === "agent" ? sent : undefined} />;
 }
 
 /** A mail's review, and its delivery state once it may leave. */

@@ -1,10 +1,9 @@
 import imageIcon from "icons/image.svg";
-import { useContext, useState } from "react";
+import { useState } from "react";
 import { api, basePath, errorMessage, useAction } from "../../../../shared/api";
 import type { ReceivedMessage, RemotePicture } from "../../../../shared/api/generated";
-import { ReadingContext } from "../../../../shared/channels";
 import { downloadWithToken, MailFrame, type ShownHtml, TextContent } from "../../../../shared/conversation";
-import { Badge, Banner, Button } from "../../../../shared/ui";
+import { Banner, Button } from "../../../../shared/ui";
 import { responding } from "../composer/responding";
 import { t } from "../texts";
 import { MailCard, type MailProps } from "./MailCard";
@@ -22,13 +21,11 @@ export function ReceivedMail(props: ReceivedMailProps) {
   // Direction marks in a name could otherwise reverse the address after it.
   const name = details.fromName?.replace(/\p{Bidi_Control}/gu, "");
   const buttons = (
-    <>
-      {useContext(ReadingContext)?.answered === number && <Badge tone="accent">{t("isAnswered")}</Badge>}
-      <ResponseButtons
-        conversation={props.conversation}
-        changeFor={(action) => (draft) => responding(draft, number, { action })}
-      />
-    </>
+    <ResponseButtons
+      conversation={props.conversation}
+      number={number}
+      changeFor={(action) => (draft) => responding(draft, number, { action })}
+    />
   );
   return (
     <MailCard

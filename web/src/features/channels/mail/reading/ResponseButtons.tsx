@@ -4,7 +4,7 @@ import replyAllIcon from "icons/reply-all.svg";
 import { useContext } from "react";
 import { flushSync } from "react-dom";
 import { ReadingContext, type ReplyDraft } from "../../../../shared/channels";
-import { IconButton, toastError } from "../../../../shared/ui";
+import { Badge, IconButton } from "../../../../shared/ui";
 import { type Action, actions } from "../composer/responding";
 import { openComposer } from "../composer/size";
 import { t } from "../texts";
@@ -15,27 +15,29 @@ type Change = (draft: ReplyDraft) => Partial<ReplyDraft>;
 
 interface ResponseButtonsProps {
   conversation: string;
-  changeFor: (action: Action) => Change | Promise<Change>;
+  /** Of the mail's message. */
+  number: number;
+  changeFor: (action: Action) => Change;
 }
 
 /** Reply, Reply all and Forward, for a reader who can write. */
-export function ResponseButtons({ conversation, changeFor }: ResponseButtonsProps) {
-  const changeReply = useContext(ReadingContext)?.changeReply;
+export function ResponseButtons({ conversation, number, changeFor }: ResponseButtonsProps) {
+  const { changeReply, answered } = useContext(ReadingContext) ?? {};
   if (!changeReply) return null;
-  const respond = async (action: Action) => {
-    const change = await changeFor(action);
-    flushSync(() => changeReply(change));
+  const respond = (action: Action) => {
+    flushSync(() => changeReply(changeFor(action)));
     openComposer(conversation, action === "forward");
   };
   return (
     <>
+      {answered === number && <Badge tone="accent">{t("isAnswered")}</Badge>}
       {actions.map((action) => (
         <IconButton
           key={action}
           size="small"
           icon={icons[action]}
           label={t(`action.${action}`)}
-          onClick={() => respond(action).catch(toastError)}
+          onClick={() => respond(action)}
         />
       ))}
     </>

@@ -1,10 +1,9 @@
 import { useState } from "react";
 import { api } from "../../../../shared/api";
-import type { OutgoingMail } from "../../../../shared/api/generated";
-import type { ReplyDraft } from "../../../../shared/channels";
+import type { OutgoingMail, ReceivedMessage } from "../../../../shared/api/generated";
 import { MailFrame, type ShownHtml, TextContent } from "../../../../shared/conversation";
 import { htmlOfText } from "../../../../shared/richtext";
-import { type Action, followingUp, forwarding } from "../composer/responding";
+import { followingUp } from "../composer/responding";
 import { t } from "../texts";
 import { MailCard, type MailProps } from "./MailCard";
 import { MailFiles } from "./MailFiles";
@@ -14,22 +13,23 @@ import { useMailBody } from "./useMailBody";
 interface SentMailProps extends MailProps {
   /** Absent until the server has fixed the recipients. */
   mail?: OutgoingMail;
-  /** The mailbox, as a forward names it. */
-  sender?: string;
+  /** The conversation's received mail. */
+  received: readonly ReceivedMessage[];
 }
 
-function readBody(id: string, { number }: OutgoingMail, signal?: AbortSignal) {
+function readBody(id: string, { number }: OutgoingMail, signal: AbortSignal) {
   return api.get("/conversations/{id}/sent-mail", { path: { id }, query: { number }, signal });
 }
 
 export function SentMail(props: SentMailProps) {
-  const { conversation, mail, sender = "" } = props;
-  const changeFor = async (sent: OutgoingMail, action: Action) => {
-    if (action !== "forward") return (draft: ReplyDraft) => followingUp(draft, sent, action);
-    const html = sent.isFormatted ? (await readBody(conversation, sent)).html : undefined;
-    return (draft: ReplyDraft) => forwarding(draft, sent, { ...props, sender, html });
-  };
-  const buttons = mail && <ResponseButtons conversation={conversation} changeFor={(each) => changeFor(mail, each)} />;
+  const { conversation, mail } = props;
+  const buttons = mail && (
+    <ResponseButtons
+      conversation={conversation}
+      number={mail.number}
+      changeFor={(action) => (draft) => followingUp(draft, mail, action, props.received)}
+    />
+  );
   return (
     <MailCard {...props} headers={mail?.heading ?? {}} buttons={buttons}>
       <Content {...props} />

@@ -17,6 +17,7 @@ import { addressOf, isOfCampaign, skillNamesOf } from "../model/identity";
 import { servesCustomer, type Work } from "../model/work";
 import { TaskSection } from "../task/CreateTask";
 import { t } from "../texts";
+import { AnsweredChat } from "./AnsweredChat";
 import { CustomerCard } from "./CustomerCard";
 import { DetailSection } from "./DetailSection";
 import { Journey } from "./Journey";
@@ -46,6 +47,7 @@ export function CustomerDetails({ work, campaign, onLink, onCallBack, onExplain 
   return (
     <aside id="customer-details" className="details" aria-label={t("customerDetails")} tabIndex={-1}>
       <CustomerCard work={work} onLink={onLink} />
+      <AnsweredChat work={work} />
       {treatment && (
         <DetailSection title={t("treatmentNamed", { name: labelOf(treatment.id) })}>
           {treatment.agentMessage && <Banner icon={treatmentIcon}>{treatment.agentMessage}</Banner>}
@@ -82,6 +84,7 @@ const shownElsewhere = [
   "channelThread",
   "timeZone",
   "followUpOf",
+  "answersChat",
   "script",
   "crmMatches",
   "crmId",
