@@ -8,6 +8,7 @@ from support.api import refused
 from support.dialer import AT_ONCE, BUSY, zone_at
 from support.do_not_contact_provider import DoNotContactProvider
 from support.fixtures import own_stack
+from support.telephony.scenarios import UNVERIFIED
 from support.waiting import until, until_equal
 
 stack = own_stack(voice=True, test_clock=True)
@@ -109,18 +110,36 @@ def test_a_provider_puts_a_contact_off_until_its_time(stack, dialer, outbound):
 def test_failing_trunks_pause_a_campaign_before_its_list_is_used_up(stack, dialer, centre):
     dialer.response = 503
     numbers = dialer.numbers(8)
-    campaign = dialer.campaign(numbers, dialing={"lines": 1}, limits={"perContact": 2}).start()
+    campaign = dialer.campaign(numbers, dialing={"lines": 1}, limits={"perContact": 1}).start()
 
     problem = until(lambda: campaign.status().get("problem"), "a problem")
 
-    assert problem.startswith("The last 5 calls have failed")
+    assert problem == "The last 5 calls have failed. The carrier refused the call: 503 Refused."
     assert [alert["detail"] for alert in open_alerts(centre)] == [problem]
     dialer.wait_round()
     assert (dialer.dialled(), campaign.status()["contacts"]["states"]) == (numbers[:5], {"waiting": 5, "ready": 3})
 
     dialer.response = BUSY
     stack.advance(seconds=30)
-    campaign.wait_results(failed=5, busy=3)
-    stack.advance(hours=1)
-    campaign.wait_results(failed=5, busy=11)
+    campaign.wait_results(failed=5, busy=8)
     until_equal(lambda: open_alerts(centre), [])
+
+
+def test_ten_refusals_cost_a_contact_no_attempt_and_the_next_one_does(stack, dialer, calls):
+    dialer.response = UNVERIFIED
+    campaign = dialer.campaign(dialer.numbers(1)).start()
+    reason = "The carrier refused the call: 403 Caller ID not verified."
+
+    for refusals in range(1, 11):
+        campaign.wait_results(failed=refusals)
+        [contact] = campaign.contacts()
+        assert (contact["state"], contact["attempts"], contact["detail"]) == ("waiting", 0, reason)
+        if refusals == 5:
+            alert = calls.alert(f"voice/refusals/{dialer.carrier.trunk}")
+            assert alert["detail"] == f"The last 5 calls have failed. {reason}"
+        if refusals >= 5:
+            until(lambda: campaign.status().get("problem"), "the campaign to pause")
+        stack.advance(seconds=min(3_600, 15 * 2**refusals))
+
+    campaign.wait_complete()
+    assert [(one["placed"], one["detail"]) for one in campaign.attempts()] == [(False, reason)] * 10 + [(True, reason)]

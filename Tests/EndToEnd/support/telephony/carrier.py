@@ -3,6 +3,7 @@
 import secrets
 import threading
 import time
+from urllib.parse import quote
 
 from support.ports import new_client_address
 from support.processes import log_tail
@@ -13,6 +14,7 @@ from support.telephony.sipp import Sipp, number_in
 from support.waiting import until
 
 RING = "ring"
+EARLY_MEDIA = "early media"
 IGNORE = "ignore"
 
 
@@ -39,6 +41,8 @@ class Call(Media):
         self._is_connected = False
         self._has_ended = False
         self._answer = None
+        self._has_early_media = False
+        self._transfer_status = None
         self._connected_at = None
         # Pairs of the seconds since the answer and an action, in order.
         self._schedule = []
@@ -81,6 +85,18 @@ class Call(Media):
         self._send_hang_up()
         self.wait_ended()
 
+    def transfer(self, number, replacing=None):
+        """Sends one REFER, and returns its final status. `replacing` is the placed call of an attended transfer."""
+        target = f"sip:{number}@127.0.0.1"
+        if replacing:
+            headers = replacing.wait_connected()._answer.headers
+            to, own = (headers[name].partition(";tag=")[2] for name in ("to", "from"))
+            target += "?Replaces=" + quote(f"{headers['call-id']};to-tag={to};from-tag={own}")
+        self.wait_connected()._command("TRANSFER", self._parties() | {"Refer-To": f"<{target}>"})
+        self._wait(lambda: self._transfer_status or self._has_ended, "be transferred")
+        # The server's BYE can overtake its last NOTIFY.
+        return self._transfer_status or 200
+
     def _can_cancel(self):
         return self._is_placed and self._is_proceeding and self.status is None
 
@@ -102,18 +118,17 @@ class Call(Media):
 
     def _respond(self, response):
         if response != IGNORE:
-            assert response in (200, RING, *scenarios.REFUSALS), f"The carrier cannot respond with {response}"
-            method = {200: "ANSWER", RING: "RING"}.get(response, f"REFUSE{response}")
+            method = {200: "ANSWER", RING: "RING", EARLY_MEDIA: "PLAY"}.get(response)
+            method = method or scenarios.refusal_command(response)
             self._command(method, {"Media-Port": self._media_port})
 
     def _send_hang_up(self):
-        if self._has_ended:
-            return
-        parties = {}
-        if self._answer:
-            caller, callee = self._answer.headers["from"], self._answer.headers["to"]
-            parties = {"From": caller, "To": callee} if self._is_placed else {"From": callee, "To": caller}
-        self._command("HANGUP", parties)
+        if not self._has_ended:
+            self._command("HANGUP", self._parties() if self._answer else {})
+
+    def _parties(self):
+        caller, callee = self._answer.headers["from"], self._answer.headers["to"]
+        return {"From": caller, "To": callee} if self._is_placed else {"From": callee, "To": caller}
 
     def _observe(self, message):
         if not message.is_sent and message.media_address:
@@ -126,6 +141,10 @@ class Call(Media):
             case "ACK", None if self.status == 200 and not self._is_connected:
                 self._connected_at = time.monotonic()
                 self._is_connected = True
+            case "REFER", status if status and status >= 300:
+                self._transfer_status = status
+            case "NOTIFY", None if (status := int(message.body.split()[1])) >= 200:
+                self._transfer_status = status
             case "BYE", None:
                 self.ended_by = self.ended_by or ("carrier" if message.is_sent else "server")
             case "BYE", _:
@@ -137,6 +156,7 @@ class Call(Media):
         if message.status < 200:
             self._is_proceeding = True
             self._has_rung |= message.status > 100
+            self._has_early_media |= message.status == 183 and message.is_sent
         elif message.status in (401, 407) and self._has_credentials and message.headers["cseq"].startswith("1 "):
             self._is_proceeding = False
         else:
@@ -148,7 +168,7 @@ class Call(Media):
         is_active = self._is_connected and not self.ended_by
         while is_active and self._schedule and self._schedule[0][0] <= time.monotonic() - self._connected_at:
             self._schedule.pop(0)[1]()
-        self._exchange_packets(is_active)
+        self._exchange_packets(is_active or (self._has_early_media and self.status is None))
 
 
 class Carrier:
@@ -157,8 +177,9 @@ class Carrier:
     `server` is the SIP port on 127.0.0.1 that the carrier calls; it can be set later. Placed calls come from other
     ports of the address. `transport` is "udp" or "tcp": Debian's SIPp has no TLS, so use a `Phone` for that.
 
-    `response` decides about each received call, and can be changed at any time: 200 answers, a status in
-    `scenarios.REFUSALS` refuses, `RING` rings until the test or the server acts, and `IGNORE` sends only 100 Trying.
+    `response` decides about each received call, and can be changed at any time: 200 answers, a key of
+    `scenarios.STATUS_LINES` refuses, `RING` rings until the test or the server acts, `EARLY_MEDIA` plays the tone
+    meanwhile, and `IGNORE` sends only 100 Trying.
     It can also be a function from the call to one of these. `received` lists the calls.
     """
 

@@ -8,6 +8,10 @@ from support.telephony.media import EVENTS
 
 # SIPp needs every status that it sends as a literal.
 REFUSALS = (400, 403, 404, 408, 410, 480, 484, 486, 488, 500, 502, 503, 504, 600, 603)
+UNVERIFIED = "403 Caller ID not verified"
+TOO_FAST = "503 Trunk CPS limit exceeded"
+# The status line of each response that a test can choose.
+STATUS_LINES = {status: f"{status} Refused" for status in REFUSALS} | {line: line for line in (UNVERIFIED, TOO_FAST)}
 
 _VIA = "Via: SIP/2.0/[transport] [local_ip]:[local_port];branch=[branch]"
 _CONTACT = "Contact: <sip:carrier@[local_ip]:[local_port];transport=[transport]>"
@@ -47,6 +51,16 @@ def _on(message, label=None, attributes=""):
     return f'<recv {kind}="{message}" optional="true" {jump} {attributes}/>'
 
 
+def _with_media_port(command, attributes=""):
+    """Accepts a command, and stores its media port as `[$port]`."""
+    action = '<ereg regexp="[0-9]+" search_in="hdr" header="Media-Port:" assign_to="port"/>'
+    return f'<recv request="{command}" {attributes}><action>{action}</action></recv>'
+
+
+def refusal_command(response):
+    return f"REFUSE{list(STATUS_LINES).index(response):02}"
+
+
 def _label(name):
     return f'<label id="{name}"/>'
 
@@ -55,11 +69,15 @@ def _connected(media_port):
     """Returns the steps of an answered call, up to the scenario's end."""
     return [
         _label("connected"),
-        *(_on("ACK"), _on("INVITE", "reinvited"), _on("HANGUP", "hang_up")),
+        *(_on("ACK"), _on("INVITE", "reinvited"), _on("HANGUP", "hang_up"), _on("TRANSFER", "refer")),
         '<recv request="BYE"/>',
         _response("200 OK", attributes='next="end"'),
         _label("reinvited"),
         _response("200 OK", media_port=media_port, attributes='next="connected"'),
+        _label("refer"),
+        _request("REFER", "[next_url]", 9, *_DIALOG, _CONTACT, "[last_Refer-To:]"),
+        _on(603, "connected"),
+        '<recv response="202" next="connected"/>',
         _label("hang_up"),
         _request("BYE", "[next_url]", 10, *_DIALOG, attributes='retrans="500"'),
         '<recv response="200"/>',
@@ -116,18 +134,19 @@ def answering():
         _response("100 Trying"),
         _label("offered"),
         *(_on("RING", "ring"), _on("CANCEL", "cancelled")),
-        *(_on(f"REFUSE{status}", f"refuse{status}") for status in REFUSALS),
-        '<recv request="ANSWER"><action>',
-        '<ereg regexp="[0-9]+" search_in="hdr" header="Media-Port:" assign_to="port"/>',
-        "</action></recv>",
+        *(_on(command, command) for command in map(refusal_command, STATUS_LINES)),
+        _with_media_port("PLAY", 'optional="true" next="play"'),
+        _with_media_port("ANSWER"),
         _response("200 OK", to=tagged, media_port="[$port]", attributes='next="connected"'),
         _label("ring"),
         _response("180 Ringing", _CONTACT, to=tagged, attributes='next="offered"'),
+        _label("play"),
+        _response("183 Session Progress", to=tagged, media_port="[$port]", attributes='next="offered"'),
         _label("options"),
         _response("200 OK", to=tagged, attributes='next="end"'),
     ]
-    for status in REFUSALS:
-        steps += [_label(f"refuse{status}"), _response(f"{status} Refused", to=tagged, attributes='next="refused"')]
+    for response, line in STATUS_LINES.items():
+        steps += [_label(refusal_command(response)), _response(line, to=tagged, attributes='next="refused"')]
     steps += [
         _label("cancelled"),
         _response("200 OK", to=tagged),
