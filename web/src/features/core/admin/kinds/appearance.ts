@@ -8,6 +8,7 @@ import caseSystemsIcon from "icons/briefcase.svg";
 import organizationIcon from "icons/building.svg";
 import schedulesIcon from "icons/calendar-week.svg";
 import relayServersIcon from "icons/camera-video.svg";
+import callLimitsIcon from "icons/cash-stack.svg";
 import standardResponsesIcon from "icons/chat-quote.svg";
 import groupsIcon from "icons/collection.svg";
 import modelProvidersIcon from "icons/cpu.svg";
@@ -23,6 +24,7 @@ import trunksIcon from "icons/hdd-network.svg";
 import agentsIcon from "icons/headset.svg";
 import queuesIcon from "icons/inboxes.svg";
 import oauthClientsIcon from "icons/key.svg";
+import emergencyIcon from "icons/life-preserver.svg";
 import macrosIcon from "icons/magic.svg";
 import attendantsIcon from "icons/mic.svg";
 import skillsIcon from "icons/mortarboard.svg";
@@ -97,6 +99,8 @@ const appearances: Record<string, Appearance> = {
   "phone-numbers": { group: "telephony", icon: phoneNumbersIcon },
   "number-plans": { group: "telephony", icon: numberPlansIcon },
   "outbound-routes": { group: "telephony", icon: outboundRoutesIcon },
+  "call-limits": { group: "telephony", icon: callLimitsIcon },
+  "emergency-locations": { group: "telephony", icon: emergencyIcon },
   "voice-queues": { group: "telephony", icon: voiceQueuesIcon },
   "voice-prompts": { group: "telephony", icon: promptsIcon },
   "payment-applications": { group: "telephony", icon: paymentsIcon },

@@ -30,6 +30,9 @@ async function describeRoute(dialled: string, division: string): Promise<Finding
       const lists = await read("number-plans", "trunks");
       const plan = nameOf(lists["number-plans"], result.plan);
       const trunks = result.trunks?.map((id) => nameOf(lists.trunks, id)).join(t("thenSeparator"));
+      const { reason } = result;
+      if (reason && !trunks) return { tone: "danger", text: t("dial.emergencyNoTrunk", { reason }) };
+      if (reason && trunks) return { tone: "success", text: t("dial.emergency", { reason, trunks }) };
       if (!trunks) return { tone: "warning", text: t("dial.noTrunk", { number, plan }) };
       return { tone: "success", text: t("dial.outside", { number, plan, trunks }) };
     }

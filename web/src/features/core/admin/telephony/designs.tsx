@@ -5,6 +5,7 @@ import { displayName } from "../documents";
 import type { Design } from "../kinds/design";
 import { t as adminText } from "../texts";
 import { byId, namesIn, namesOf, readPeers, stateColumn, transportColumn, transportLabels } from "./cells";
+import { limitDesigns } from "./limitDesigns";
 import { PromptAudio, PromptPlayer } from "./PromptAudio";
 import { t } from "./texts";
 import { trunks } from "./trunkDesign";
@@ -20,7 +21,11 @@ const deskPhones: Design = {
   ],
   hints: { transport: { labels: transportLabels }, password: { description: t("passwordHint") } },
   sections: [
-    { title: t("phone"), description: t("phoneAbout"), fields: ["name", "password", "user", "transport", "srtp"] },
+    {
+      title: t("phone"),
+      description: t("phoneAbout"),
+      fields: ["name", "password", "user", "transport", "srtp", "acceptsTransfers"],
+    },
   ],
 };
 
@@ -184,6 +189,7 @@ export const telephonyDesigns: Record<string, Design> = {
   "phone-numbers": phoneNumbers,
   "number-plans": numberPlans,
   "outbound-routes": outboundRoutes,
+  ...limitDesigns,
   "voice-queues": voiceQueues,
   "voice-prompts": prompts,
   "payment-applications": paymentApplications,

@@ -92,14 +92,15 @@ export function CallTimeline({ call, userName, timeZone }: CallTimelineProps) {
   );
 }
 
-function Heading({ call: { direction, number, ownNumber, trunk, endedAt, failure, recording } }: { call: CallRecord }) {
+function Heading({ call }: { call: CallRecord }) {
+  const { direction, number, ownNumber, trunk, endedAt, failure, reason, recording } = call;
   const [customer, own] = [number ?? t("noNumber"), ownNumber ?? t("noNumber")];
   const route = t("fromTo", direction === "inbound" ? { from: customer, to: own } : { from: own, to: customer });
   return (
     <div className="reports-controls">
       <div>
         <h2>{t(`direction.${direction}`)}</h2>
-        <p className="muted">{[route, trunk && t("onTrunk", { trunk })].filter(Boolean).join(" · ")}</p>
+        <p className="muted">{[route, trunk && t("onTrunk", { trunk }), reason].filter(Boolean).join(" · ")}</p>
       </div>
       {!endedAt && <Badge tone="accent">{t("inProgress")}</Badge>}
       {failure && <Badge tone="warning">{labelOf(failure)}</Badge>}

@@ -6,6 +6,7 @@ import { Link } from "../../../../shared/router";
 import { type CsvValue, formatDateTime, formatDuration, localCsvTimes, toCsv } from "../../../../shared/text";
 import { Badge, type Column, type Tone } from "../../../../shared/ui";
 import { t } from "./texts";
+import "./callDetails.css";
 
 type NameOf = (user: string) => string;
 
@@ -61,7 +62,15 @@ export function detailColumns(nameOf: NameOf): Column<CallDetail>[] {
     { header: t("detail.origin"), cell: ({ originUser, origin }) => party(originUser, origin) },
     { header: t("detail.destination"), cell: ({ destination }) => destination ?? "–" },
     { header: t("detail.answeredBy"), cell: ({ answeredBy, answeredNumber }) => party(answeredBy, answeredNumber) },
-    { header: t("result"), cell: ({ result }) => <Badge tone={tones[result]}>{t(`detail.${result}`)}</Badge> },
+    {
+      header: t("result"),
+      cell: ({ result, reason }) => (
+        <div className="reports-call-result">
+          <Badge tone={tones[result]}>{t(`detail.${result}`)}</Badge>
+          {reason && <small className="muted">{reason}</small>}
+        </div>
+      ),
+    },
     { header: t("detail.talk"), numeric: true, cell: (call) => duration(talkSeconds(call)) },
     { header: t("detail.trunkTime"), numeric: true, cell: ({ trunkSeconds }) => duration(trunkSeconds) },
   ];
@@ -81,7 +90,17 @@ export function detailsAsCsv(calls: readonly CallDetail[], nameOf: NameOf): stri
     ...[call.originUser, call.answeredBy].map((user) => user && nameOf(user)),
     local(call.startedAt),
     timeZone,
+    call.sipStatus,
+    call.reason,
   ];
-  const further = ["connectedSeconds", "originUserName", "answeredByName", "startedAtLocal", "timeZone"];
+  const further = [
+    "connectedSeconds",
+    "originUserName",
+    "answeredByName",
+    "startedAtLocal",
+    "timeZone",
+    "sipStatus",
+    "reason",
+  ];
   return toCsv([[...fields, ...further], ...calls.map(row)]);
 }
