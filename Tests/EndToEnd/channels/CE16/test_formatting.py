@@ -63,4 +63,4 @@ def test_CE16_check_16_agents_write_with_formatting_inline_images_and_formatted_
     expect(mail.html().locator("b")).to_contain_text(["Friday", "Ann Lee"])
     expect(mail.html().locator("img[src]")).to_have_count(2)
     expect(mail.card().locator(".message-image")).to_have_count(0)
-    expect(mail.card(0)).not_to_be_in_viewport()
+    expect(mail.card()).to_be_in_viewport(ratio=0.9)
