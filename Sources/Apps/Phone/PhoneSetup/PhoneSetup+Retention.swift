@@ -4,6 +4,6 @@ import Database
 extension PhoneSetup {
     package static let storedData: [DataKind] = [
         .configured("prompt_audio").files("SELECT samples * 2 AS bytes FROM prompt_audio"),
-        .configured("call_limit_defaults"),
+        .working.tables("call_limit_defaults", bound: "One row"),
     ]
 }

@@ -5,6 +5,7 @@ import Database
 package enum PhoneSetup: Feature {
     package static let name = "telephony"
     package static let permissions = [Permission.readTelephony, .manageTelephony]
+    package static let automaticTables = ["call_limit_defaults"]
     package static let fileTables = ["prompt_audio"]
     package static let migrations = [
         "CREATE TABLE prompt_audio (id text PRIMARY KEY, prompt text UNIQUE, samples bigint NOT NULL)",
