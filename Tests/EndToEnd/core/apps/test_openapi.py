@@ -155,6 +155,7 @@ FILTERED_ROUTES = re.compile(r"/(social-subscriptions|saved-searches)/|/conversa
 ROUTES_WITH_A_TARGET = {"POST /forecasts", "POST /learning-assignments", "POST /work-schedules"}
 # These belong to no division, and users of one division may read them.
 SHARED_KINDS = re.compile(r"/(trunks|number-plans|outbound-routes|call-limits|retention-periods)\b")
+UNSHARED_DOCUMENTS = {f"GET /{kind}/{{id}}" for kind in ("desk-phones", "emergency-locations", "staff-profiles")}
 # The cluster's paths that the applications serve themselves on purpose.
 REPLACED_PATHS: set[str] = set()
 OPEN_ROUTES = {
@@ -284,7 +285,7 @@ def test_each_role_can_use_exactly_its_routes(document, user_operations, example
         if role in ("integration", "compliance") and re.match(r"/\w+-erasures|/retention($|/)", operation.path):
             refused(user.api.request(**examples.request(operation)), 403)  # It needs access to all divisions.
             continue
-        if role == "supervisor" and str(operation) in ("GET /desk-phones/{id}", "GET /staff-profiles/{id}"):
+        if role == "supervisor" and str(operation) in UNSHARED_DOCUMENTS:
             refused(user.api.request(**examples.request(operation)), 404)  # These are in no division.
             continue
         response = user.api.request(**examples.request(operation, user if role in operation.spec["x-roles"] else None))
