@@ -139,6 +139,28 @@ def test_a_formatted_draft_survives_a_reload_agrees_across_tabs_and_leaves_with_
     expect(second.desktop.conversation.get_by_label("Your unsent draft")).to_have_count(0)
 
 
+def test_a_lagging_tab_does_not_replace_new_text_with_the_saved_draft(people, mailbox):
+    first = MailPage.of(people, serve(mailbox, quoteHistory=False))
+    lagging = MailPage(DesktopPage(first.page.context.new_page()))
+    lagging.page.add_init_script("addEventListener('storage', (event) => event.stopImmediatePropagation())")
+    with lagging.page.expect_response("**/mail-draft"):
+        lagging.page.goto(first.page.url)
+    reads = []
+    lagging.page.route("**/mail-draft", lambda route: reads.append(route))
+    first.paste(text="One")
+    first.expect_saved()
+    until(lambda: lagging.page.evaluate("true") and reads, "the other tab's read")
+    saved = reads[0].fetch()
+    first.paste(text=" two")
+    first.page.evaluate("void (window.copied = new Promise((done) => addEventListener('storage', () => done())))")
+
+    reads[0].fulfill(response=saved)
+
+    first.page.evaluate("window.copied")
+    first.send(" three")
+    assert text_of(mailbox.expect(1)[0]) == "One two three"
+
+
 def test_a_draft_reaches_another_browser_without_its_focus(people, mailbox):
     agent = serve(mailbox, quoteHistory=False)
     first, second = MailPage.of(people, agent), MailPage.of(people, agent)

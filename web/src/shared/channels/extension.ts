@@ -27,6 +27,8 @@ export interface ReplyDraft {
   options?: ReplyOptions;
   /** The checksum of the content that the server last had, if the channel stores drafts there. */
   savedAs?: number;
+  /** Whether the last change only copied the server's draft. */
+  isCopy?: boolean;
 }
 
 export interface ChannelComposerProps extends ChannelProps {

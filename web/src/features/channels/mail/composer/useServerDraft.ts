@@ -79,7 +79,7 @@ export function useServerDraft({ conversation: id, draft, onChange, isEditedElse
       const savedAs = checksum(stored);
       // Another tab of this browser may have saved a newer draft during the request.
       const isUpToDate = !isChanged(current()) && current().savedAs === before;
-      if (isUpToDate && savedAs !== checksum(current())) onChange({ ...stored, savedAs });
+      if (isUpToDate && savedAs !== checksum(current())) onChange({ ...stored, savedAs, isCopy: true });
     }),
   );
 

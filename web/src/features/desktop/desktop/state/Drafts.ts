@@ -9,11 +9,16 @@ import type { TextKind } from "../model/outgoing";
 import { joinLines } from "../model/unsent";
 import { t } from "../texts";
 
+/** A tab in the background can be this late to learn of an edit, and its copy of the server's draft is then older. */
+const maxLagMs = 30_000;
+
 /** One user's drafts, saved in the browser with every change. */
 export class Drafts {
   private readonly saved: SavedValues<Draft>;
   private readonly stores = new Map<string, Store<Draft>>();
   private readonly editedElsewhere = new Set<string>();
+  /** The time of this tab's last edit of each draft. */
+  private readonly editedAt = new Map<string, number>();
 
   constructor(
     me: string,
@@ -28,6 +33,7 @@ export class Drafts {
   /** Follows the user's other tabs, and returns the function that stops it. Their changes show at once. */
   start(): () => void {
     return this.saved.watch((conversation, draft) => {
+      if (draft?.isCopy && Date.now() - (this.editedAt.get(conversation) ?? 0) < maxLagMs) return;
       this.editedElsewhere.add(conversation);
       const store = this.of(conversation);
       const { uploads, fileError } = store.get();
@@ -41,17 +47,22 @@ export class Drafts {
     return store;
   }
 
-  /** Whether the last change was made in another tab. */
+  /** Whether the last change was made in another tab or browser. */
   isEditedElsewhere(conversation: string): boolean {
     return this.editedElsewhere.has(conversation);
   }
 
   update(conversation: string, change: Partial<Draft>): void {
-    this.editedElsewhere.delete(conversation);
+    const { isCopy } = change;
+    if (isCopy) this.editedElsewhere.add(conversation);
+    else {
+      this.editedElsewhere.delete(conversation);
+      this.editedAt.set(conversation, Date.now());
+    }
     const store = this.of(conversation);
     const draft = store.get();
     const options = "options" in change ? change.options : optionsForText(draft, change.reply ?? draft.reply);
-    store.set({ ...draft, ...change, options });
+    store.set({ ...draft, ...change, options, isCopy });
     this.saved.write(conversation, store.get());
   }
 
@@ -64,6 +75,7 @@ export class Drafts {
     this.stores.get(conversation)?.set(emptyDraft);
     this.stores.delete(conversation);
     this.editedElsewhere.delete(conversation);
+    this.editedAt.delete(conversation);
     this.saved.delete(conversation);
   }
 
