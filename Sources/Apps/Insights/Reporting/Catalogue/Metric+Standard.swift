@@ -127,8 +127,7 @@ extension Metric {
     // MARK: Handling
 
     private static let handled = Metric(
-        "handled", "Handled",
-        "Agents' finished parts, including after-contact work. A transfer, a snooze and a reopening each add a part.",
+        "handled", "Handled", "Agents' parts in interactions that are finished, including after-contact work.",
         Measure("handled", at: "handled"))
     private static let handledAgain = Metric(
         "handledAgain", "Handled again",
