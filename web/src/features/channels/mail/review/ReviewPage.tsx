@@ -31,7 +31,7 @@ export function ReviewPage({ id }: { id: string }) {
                 time={review.time}
                 isGrouped={false}
                 text={review.text}
-                body={() => <SentMail {...review} author={review.agentName} attachments={review.files} />}
+                body={() => <SentMail {...review} author={review.agentName} attachments={review.files} received={[]} />}
                 footer={<ReviewState review={review} />}
               />
               {review.state === "pending" && <Decision review={review} />}

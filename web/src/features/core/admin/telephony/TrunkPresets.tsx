@@ -16,7 +16,7 @@ export function TrunkPresets({ form }: { form: DocumentForm }) {
     for (const name of Object.keys({ ...chosen?.settings, ...settings })) {
       draft[name] = toDraft(form.schema.properties?.[name] ?? {}, settings[name]);
     }
-    const typed = (name: string, earlier?: string) => (form.draft[name] === earlier ? "" : form.draft[name]);
+    const typed = (name: string, earlier?: string | null) => (form.draft[name] === earlier ? "" : form.draft[name]);
     draft.name = typed("name", chosen?.name) || preset.name;
     draft.host = typed("host", chosen?.settings.host) || (preset.settings.host ?? "");
     form.setDraft(draft);
