@@ -58,7 +58,8 @@ def test_an_agent_learns_that_the_customers_number_does_not_exist(calls, centre,
     ann.phone.answer()
 
     centre.wait_for_state(conversation, "ended")
-    assert until(lambda: ann.api.get("/phone").get("notice"), "a notice")["text"] == "The number does not exist."
+    notice = until(lambda: ann.api.get("/phone").get("notice"), "a notice")["text"]
+    assert notice.startswith("The number does not exist. The carrier refused the call: 404")
     ann.phone.wait_ended()
 
 
