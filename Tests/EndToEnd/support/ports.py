@@ -17,6 +17,8 @@ _SINGLE_PORTS, _SMALL_GROUPS, _WIDE_BLOCKS = range(20000, 24500), range(24500, 2
 _LARGEST_SMALL_GROUP = 20
 # The stored installation in Tests/Released/5f47f1c names these.
 _FIXED_PORTS = {28021, *range(29000, 29027)}
+# A worker can keep them for a whole module, because it takes them again at once after each test.
+FIXED_PORT_SECONDS = 1200
 
 _LOCKS = Path(tempfile.gettempdir()) / f"tandem-test-ports-{os.getuid()}"
 _addresses = itertools.count()
@@ -61,7 +63,7 @@ def reserve_fixed_port(port: int) -> int:
     _LOCKS.mkdir(exist_ok=True)
     if port not in _fixed_locks:
         # The closed connections of the previous run would otherwise block the port for a minute.
-        _fixed_locks[port] = until(lambda: _reserve(port, reuse=True), f"port {port} to be free", 420)
+        _fixed_locks[port] = until(lambda: _reserve(port, reuse=True), f"port {port} to be free", FIXED_PORT_SECONDS)
     return port
 
 

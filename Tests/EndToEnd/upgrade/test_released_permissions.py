@@ -6,11 +6,14 @@ import pytest
 
 from support.api import refused
 from support.history import OPTIONAL
+from support.ports import FIXED_PORT_SECONDS
 from support.released import RELEASES, ReleaseStack, absent_providers
 from support.users import User
 
 RELEASE = RELEASES / "5f47f1c"
 STATE = json.loads((RELEASE / "state.json").read_text())
+
+pytestmark = pytest.mark.timeout(FIXED_PORT_SECONDS + 600)
 
 
 @pytest.mark.parametrize("restored", [False, True], ids=["upgraded", "restored"])

@@ -6,12 +6,15 @@ import pytest
 
 from support.api import refused
 from support.conversation_search import search, wait_for_found
+from support.ports import FIXED_PORT_SECONDS
 from support.released import RELEASES, ReleaseStack, absent_providers
 from support.users import User
 from support.waiting import until
 
 RELEASE = RELEASES / "5f47f1c"
 STATE = json.loads((RELEASE / "state.json").read_text())
+
+pytestmark = pytest.mark.timeout(FIXED_PORT_SECONDS + 600)
 
 
 @pytest.mark.usefixtures("fixed_ports")
