@@ -42,6 +42,7 @@ def test_a_template_creates_an_integration_with_working_actions(centre, people):
         fill(page, Base_URL=vendor.url)
         click(page, "Show its data actions", "link")
         expect(page.get_by_role("row")).to_have_count(4)
+        expect(page.get_by_role("cell", name="Salesforce", exact=True)).to_have_count(3)
         assert_accessible(page)
         assert try_action(centre, centre.id("sf-find-by-email"), email="ann@example.com")["values"]["name"] == "Ann Lee"
 

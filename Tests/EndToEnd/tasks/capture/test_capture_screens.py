@@ -72,6 +72,7 @@ def test_a_supervisor_resolves_held_tasks_and_sees_the_failure_on_the_item(captu
     crm.fault = None
     page = people.signed_in(centre.user("Jordan", ["supervisor"]), "/tasks/captured")
 
+    expect(page.get_by_role("row").filter(has_text="Tent")).to_contain_text("Portal")
     page.get_by_role("link", name="Tent").click()
     expect(page.get_by_role("dialog")).to_contain_text("status 500")
     assert_accessible(page)

@@ -1,6 +1,6 @@
 import actionsIcon from "icons/arrow-left-right.svg";
 import addIcon from "icons/plus-lg.svg";
-import { readList, usePolled, useSession } from "../../../shared/api";
+import { readAllowed, readList, usePolled, useSession } from "../../../shared/api";
 import type { DataAction, DataActionStatistics } from "../../../shared/api/generated";
 import { newId } from "../../../shared/editing";
 import { matchPath, usePath, useQueryParameter } from "../../../shared/router";
@@ -11,7 +11,7 @@ import { failureCount, formatMilliseconds, refreshMs } from "./Activity";
 import { listPaths, managePermission, pathOf } from "./documents";
 import { t } from "./texts";
 
-type Row = DataAction & { statistics?: DataActionStatistics };
+type Row = DataAction & { integrationName: string; statistics?: DataActionStatistics };
 
 function figure(
   header: string,
@@ -37,7 +37,12 @@ const columns: Column<Row>[] = [
         <Badge tone="success">{t("active")}</Badge>
       ),
   },
-  { header: t("integration"), cell: (row) => row.integration, sortBy: (row) => row.integration, secondary: true },
+  {
+    header: t("integration"),
+    cell: (row) => row.integrationName,
+    sortBy: (row) => row.integrationName,
+    secondary: true,
+  },
   figure(t("calls"), ({ calls }) => calls),
   figure(t("failures"), failureCount),
   figure(t("median"), (each) => each.medianMilliseconds, formatMilliseconds),
@@ -49,20 +54,25 @@ export function ActionsPage() {
 }
 
 async function readRows(signal: AbortSignal): Promise<Row[]> {
-  const [actions, statistics] = await Promise.all([
+  const [actions, integrations, statistics] = await Promise.all([
     readList("/data-actions", signal),
+    readAllowed("/integrations", signal),
     readList("/data-action-statistics", signal),
   ]);
   const byId = new Map(statistics.map((each) => [each.id, each]));
-  return actions.map((action) => ({ ...action, statistics: byId.get(action.id) }));
+  return actions.map((action) => ({
+    ...action,
+    integrationName: integrations.find(({ id }) => id === action.integration)?.name ?? action.integration,
+    statistics: byId.get(action.id),
+  }));
 }
 
 function ActionList() {
   const canManage = useSession().permissions.includes(managePermission);
   const [search, setSearch] = useQueryParameter("q");
   const actions = usePolled(readRows, [], refreshMs);
-  const matches = ({ id, name, integration, description }: Row) =>
-    [id, name, integration, description].join(" ").toLowerCase().includes(search.trim().toLowerCase());
+  const matches = ({ id, name, integration, integrationName, description }: Row) =>
+    [id, name, integration, integrationName, description].join(" ").toLowerCase().includes(search.trim().toLowerCase());
   const create = canManage && (
     <LinkButton to={pathOf("data-actions", newId)} variant="primary" icon={addIcon}>
       {t("new.data-actions")}

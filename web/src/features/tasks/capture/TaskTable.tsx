@@ -1,6 +1,6 @@
 import logIcon from "icons/inbox.svg";
 import { useRef } from "react";
-import { api, readPages, usePolled } from "../../../shared/api";
+import { api, readPages, useList, usePolled } from "../../../shared/api";
 import type { CapturedTask, Routes } from "../../../shared/api/generated";
 import { usePath, useQueryParameter, useSearch } from "../../../shared/router";
 import { formatDateTime } from "../../../shared/text";
@@ -11,6 +11,7 @@ import { mistakeText, Outcome, tones } from "./Outcome";
 import { t } from "./texts";
 
 type Query = NonNullable<Routes["get"]["/captured-tasks"]["request"]["query"]>;
+type PointName = (task: CapturedTask) => string;
 
 const nameOf = ({ id, name }: CapturedTask) => name ?? t("unnamed", { id });
 const badgeOf = ({ state }: CapturedTask) => <Badge tone={tones[state]}>{t(state)}</Badge>;
@@ -28,9 +29,9 @@ const common: Column<CapturedTask>[] = [
   { header: t("externalTag"), cell: (task) => task.externalTag, secondary: true },
 ];
 const ofImport: Column<CapturedTask>[] = [...common, { header: t("line"), cell: ({ line }) => line, numeric: true }];
-const ofLog: Column<CapturedTask>[] = [
+const ofLog = (pointName: PointName): Column<CapturedTask>[] => [
   ...common,
-  { header: t("point"), cell: (task) => task.capturePoint, secondary: true },
+  { header: t("point"), cell: pointName, secondary: true },
   { header: t("received"), cell: (task) => formatDateTime(task.receivedAt), secondary: true },
 ];
 
@@ -44,6 +45,9 @@ export function TaskTable({ query }: { query: Query }) {
       readPages((cursor) => api.get("/captured-tasks", { query: { ...query, cursor }, signal }), pageCount.current),
     [query],
   );
+  const points = useList("/capture-points").data;
+  const pointName: PointName = ({ capturePoint }) =>
+    points?.find(({ id }) => id === capturePoint)?.name ?? capturePoint;
   const link = ({ id }: CapturedTask) => {
     const parameters = new URLSearchParams(search);
     parameters.set("task", id);
@@ -60,7 +64,7 @@ export function TaskTable({ query }: { query: Query }) {
           items.length > 0 ? (
             <Table
               label={t("capturedTasks")}
-              columns={query.import ? ofImport : ofLog}
+              columns={query.import ? ofImport : ofLog(pointName)}
               rows={items}
               link={link}
               scrolls
@@ -75,12 +79,12 @@ export function TaskTable({ query }: { query: Query }) {
           <Button onClick={showMore}>{t("showMore")}</Button>
         </div>
       )}
-      {opened && <TaskDialog id={opened} onClose={() => setOpened("")} />}
+      {opened && <TaskDialog id={opened} pointName={pointName} onClose={() => setOpened("")} />}
     </div>
   );
 }
 
-function TaskDialog({ id, onClose }: { id: string; onClose: () => void }) {
+function TaskDialog({ id, pointName, onClose }: { id: string; pointName: PointName; onClose: () => void }) {
   const loaded = usePolled((signal) => api.get("/captured-tasks/{id}", { path: { id }, signal }), [id]);
   const { data } = loaded;
   const footer =
@@ -95,7 +99,7 @@ function TaskDialog({ id, onClose }: { id: string; onClose: () => void }) {
         {(task) => (
           <div className="stack">
             <p className="muted capture-wrap">
-              {badgeOf(task)} {[task.externalTag, task.capturePoint, formatDateTime(task.receivedAt)].join(" · ")}
+              {badgeOf(task)} {[task.externalTag, pointName(task), formatDateTime(task.receivedAt)].join(" · ")}
             </p>
             <Outcome {...task} />
             {task.input.length > 0 && <h3 className="capture-heading">{t("asReceived")}</h3>}

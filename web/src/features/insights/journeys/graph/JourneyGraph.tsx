@@ -81,7 +81,9 @@ export function JourneyGraph({ journey: { nodes, connectors }, selected, onSelec
                 <Icon icon={eventIcons[node.eventType]} />
                 <span className="truncate">{stepName(node)}</span>
               </span>
-              <span className="journeys-tile-event muted truncate">{filters || node.eventType}</span>
+              <span className="journeys-tile-event muted truncate">
+                {filters || (node.name && t(`event.${node.eventType}`))}
+              </span>
               {details(node)}
             </button>
           );
