@@ -16,6 +16,7 @@ from support.colleagues import Colleagues
 from support.crm import Crm
 from support.dialer import Dialer
 from support.engagement import Engagement
+from support.feed import wait_for_consumers
 from support.ivr import Ivr
 from support.knowledge import Knowledge
 from support.model_stand_in import EngineStandIn, ModelStandIn
@@ -28,6 +29,7 @@ from support.providers.smpp import Smsc
 from support.providers.stripe import Stripe
 from support.quality import Quality
 from support.receiver import Receiver
+from support.released import RELEASES, ReleaseStack, absent_providers
 from support.shared_stacks import SharedStacks
 from support.site import Site
 from support.speech_stand_in import SpeechStandIn
@@ -102,6 +104,16 @@ def other_centre(stack, site):
     """A second division, which must not see the first."""
     with Centre(stack, site.origin) as centre:
         yield centre
+
+
+@pytest.fixture
+def centre_at_floor_2(site, fixed_ports):
+    """A division in the released data, before the version floor is raised."""
+    release = RELEASES / "5f47f1c"
+    with absent_providers(release), ReleaseStack(release) as stack, stack.at_released_floor():
+        wait_for_consumers(stack.admin)
+        with Centre(stack, site.origin) as centre:
+            yield centre
 
 
 @pytest.fixture

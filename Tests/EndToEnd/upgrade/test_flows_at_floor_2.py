@@ -2,21 +2,14 @@
 
 import pytest
 
-from support.centre import Centre
-from support.feed import wait_for_consumers
 from support.flow_runs import Chatter, new_phone, publish_flow, step
 from support.queue_flows import END, choose_flows, expect_runs, survey_flow, waiting_flow
-from support.released import RELEASES, ReleaseStack, absent_providers
 from support.waiting import until_equal
 
 
 @pytest.fixture
-def centre(site, fixed_ports):
-    release = RELEASES / "5f47f1c"
-    with absent_providers(release), ReleaseStack(release) as stack, stack.at_released_floor():
-        wait_for_consumers(stack.admin)
-        with Centre(stack, site.origin) as centre:
-            yield centre
+def centre(centre_at_floor_2):
+    return centre_at_floor_2
 
 
 def test_a_chat_reaches_its_agent_without_the_newer_routing_and_the_queues_flows(centre):

@@ -9,11 +9,10 @@ from support.api import refused
 from support.backups import back_up, restore, roll_back, run_backup
 from support.centre import Centre
 from support.erasure import Sender, doubtful_data, missed_events, wait_for_erasure
-from support.feed import sql, stalled, wait_for_consumers
+from support.feed import sql, stalled
 from support.health import Health
 from support.inbox import filtered
 from support.outbound import Outbound
-from support.released import RELEASES, ReleaseStack, absent_providers
 from support.stack import Stack
 from support.waiting import until, until_equal
 
@@ -24,15 +23,6 @@ SETTLE = "/doubtful-erasures/settle"
 def centre(site):
     with Stack(test_clock=True) as stack, Centre(stack, site.origin) as centre:
         yield centre
-
-
-@pytest.fixture
-def centre_at_floor_2(site, fixed_ports):
-    release = RELEASES / "5f47f1c"
-    with absent_providers(release), ReleaseStack(release) as stack, stack.at_released_floor():
-        wait_for_consumers(stack.admin)
-        with Centre(stack, site.origin) as centre:
-            yield centre
 
 
 def subjects(stack, sender):
