@@ -27,7 +27,8 @@ import Testing
         }
         cluster.world.drain()
         // The loop yields after 256 jobs, or after 256 calls if the optimizer has removed the hops to the actor.
-        #expect((128...256).contains(answered.now))
+        // The first job only starts the task.
+        #expect((127...256).contains(answered.now))
         cluster.world.advance(.milliseconds(1))
         #expect(answered.now == 1_000)
         task.cancel()
