@@ -19,6 +19,26 @@ import Testing
         }
     }
 
+    @Test func `a job that is scheduled with its cause does not deadlock with a transaction`() async throws {
+        try await withQueue { queue, database in
+            try await database.query("CREATE TABLE causes AS SELECT 0 AS count")
+            let cause: SQL = "UPDATE causes SET count = count + 1"
+            let now = clock.now
+            let statement = try await database.transaction { transaction in
+                try await transaction.query(cause)
+                let statement = Task { try await queue.schedule("send", key: "a", at: now, with: cause) }
+                try await database.waitForRow("SELECT FROM pg_locks WHERE NOT granted")
+                try await queue.schedule("send", key: "a", at: now, in: transaction)
+                return statement
+            }
+            try await statement.value
+            #expect(try await database.query("SELECT FROM causes WHERE count = 2").count == 1)
+
+            try await queue.schedule("send", key: "b", at: now, with: "DELETE FROM causes WHERE count = 0")
+            #expect(try await queue.claim(kinds: ["send"], limit: 100).map(\.key).sorted() == ["a", "b"])
+        }
+    }
+
     @Test func `jobs are claimed once, when due, and in order within a conversation`() async throws {
         try await withQueue { queue, _ in
             func claim() async throws -> [Job] { try await queue.claim(kinds: ["send"], limit: 100) }

@@ -54,9 +54,10 @@ package struct JobQueue: Sendable {
 
     /// Does the same in one statement with the write that causes the job, which saves a transaction's round trips.
     package func schedule(_ kind: String, key: String, at time: Date, with cause: SQL) async throws {
+        // Counting makes PostgreSQL write the cause first, as transactions do. The other order can deadlock with them.
         try await insert(
-            "VALUES (\(kind), \(key), NULL, \(time), \(Trace.current?.id))", after: "WITH cause AS (\(sql: cause)) ",
-            in: nil)
+            "SELECT \(kind), \(key), NULL, \(time), \(Trace.current?.id) FROM (SELECT count(*) FROM cause) written",
+            after: "WITH cause AS (\(sql: cause) RETURNING 1) ", in: nil)
     }
 
     /// Does the same for many keys in one statement. It sorts them, so that concurrent calls cannot deadlock.
