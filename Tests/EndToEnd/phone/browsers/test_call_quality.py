@@ -50,7 +50,9 @@ def sip_legs(office, calls, centre, queue, number, lost, hang_up):
     trunk, phone = detail["legs"]
     assert (trunk["kind"], trunk["trunk"]) == ("trunk", calls.carrier.trunk)
     assert set(trunk["audio"]) == {"incomingLossPercent", "incomingJitterMs"}
-    assert (phone["kind"], phone["user"], len(phone["audio"])) == ("deskPhone", ann.id, 5)
+    assert (phone["kind"], phone["user"]) == ("deskPhone", ann.id)
+    # Within one computer, a round trip can be too short for RTCP to measure.
+    assert set(phone["audio"]) - {"roundTripMs"} == set(trunk["audio"]) | {"outgoingLossPercent", "outgoingJitterMs"}
     assert phone["audio"]["incomingLossPercent"] < 1
     return trunk, phone
 
