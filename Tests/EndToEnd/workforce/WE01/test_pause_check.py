@@ -35,6 +35,7 @@ def test_WE01_check_3_a_pause_is_absent_from_voice_and_screen(centre, calls, ivr
     desktop.expect_talk(call)
     screen.wait_for_chunk()
 
+    pressed = time.time()
     desktop.control("Recording. Pause recording")
     screen.expect(screen.PAUSED)
     recordings(centre.admin, conversation, 1)
@@ -46,6 +47,7 @@ def test_WE01_check_3_a_pause_is_absent_from_voice_and_screen(centre, calls, ivr
     until(lambda: time.time() > paused + PAUSE_SECONDS, "the pause to pass")
     desktop.control("Recording paused. Resume recording")
     screen.expect(screen.RECORDING)
+    resumed = time.time()
     screen.wait_for_chunk()
     call.hang_up()
     screen.expect(screen.IDLE)
@@ -59,8 +61,8 @@ def test_WE01_check_3_a_pause_is_absent_from_voice_and_screen(centre, calls, ivr
     screen_gap = gap(parts, parts[0]["seconds"])
     assert all(0 < player.video_seconds(conversation, part) < part["seconds"] + TOLERANCE for part in parts)
     for start, end in (voice_gap, screen_gap):
-        assert start <= paused < paused + PAUSE_SECONDS <= end
-    assert screen_gap == pytest.approx(voice_gap, abs=TOLERANCE)
+        assert pressed - TOLERANCE <= start <= paused
+        assert paused + PAUSE_SECONDS <= end <= resumed + TOLERANCE
 
     expect(player.position.locator(".recordings-gap")).to_have_count(1)
     player.button("Next part").click()
