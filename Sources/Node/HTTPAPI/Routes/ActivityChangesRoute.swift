@@ -3,11 +3,24 @@ import ContactCentre
 internal import JSONDocuments
 import Primitives
 import Routing
+import Synchronization
 
 /// `GET /activity/changes`: the queues and agents that have changed since the caller's last request.
 ///
 /// The position is a version of the configuration and a position in the feed, so any node can continue from it.
 enum ActivityChangesRoute {
+    /// The latest versions of the configuration that this node has returned.
+    ///
+    /// A node's copy skips overwritten versions. If it never had the caller's version, it may not know an agent who
+    /// was in a group at that version.
+    final class ReturnedVersions: Sendable {
+        private let versions = Mutex(BoundedCache<UInt64, Void>(capacity: 1_000))
+
+        func insert(_ version: UInt64) { versions.withLock { $0.set((), for: version) } }
+
+        func contains(_ version: UInt64) -> Bool { versions.withLock { $0[version] != nil } }
+    }
+
     private struct Changes {
         /// The version of the configuration that the caller knows, or nil if the caller must start again.
         var version: UInt64?
@@ -56,7 +69,10 @@ enum ActivityChangesRoute {
             default: break
             }
         }
-        if hasSharedSettings { agents.formUnion(centre.agents(touchedAfter: known)) }
+        if hasSharedSettings {
+            agents.formUnion(centre.agents(touchedAfter: services.returnedVersions.contains(known) ? known : 0))
+        }
+        services.returnedVersions.insert(centre.version)
         var queues: [(QueueID, (settings: QueueSettings, members: [AgentID]?))] = []
         for (id, queue) in centre.queues where principal.sees(division: queue.document.division) {
             let members = centre.members[id]

@@ -22,6 +22,7 @@ struct APIServices: Sendable {
     let erasureTimeout: TimeSpan
     let accesses = AccessLog()
     let positions: WritePositions
+    let returnedVersions = ActivityChangesRoute.ReturnedVersions()
     let admission: AdmissionGate
     let requests = RequestMetrics()
     let centreMetrics = CentreMetrics()

@@ -2,6 +2,7 @@
 
 import json
 
+from support.api import Api
 from support.fixtures import own_stack
 from support.shards import leader_of
 from support.waiting import until, until_equal
@@ -34,11 +35,27 @@ def test_only_what_has_changed_is_listed(centre, other_centre, enqueue):
     centre.connect(ann)
     ann.go_off_queue()
     assert changes() == ([], [ann.id], [])
-    for members in ([ann.id], []):
-        centre.create("groups", "Late shift", members=members)
-        assert changes() == ([], [ann.id], [])
     centre.admin.put("/utilization", {"media": {"email": {"maximum": 7}}})
     assert ann.id in changes()[1]
+
+
+def test_an_agent_who_leaves_a_group_is_listed_by_any_node(stack, centre):
+    ann, bob = centre.agent("Ann"), centre.agent("Bob")
+    first, second = (Api(stack.node_urls[name], stack.token("admin")) for name in ("n1", "n2"))
+    group = f"/groups/{centre.id('Late shift')}"
+    before = second.get("/activity/changes")["next"]
+
+    first.put(group, {"name": "Late shift", "members": [ann.id]})
+    joined = first.get("/activity/changes")["next"]
+    first.put(group, {"name": "Late shift", "members": []})
+
+    def listed(node, after):
+        return {ann.id, bob.id} & set(node.get("/activity/changes", after=after)["agents"])
+
+    # The second node has not read the group while Ann was in it.
+    assert ann.id in listed(second, joined)
+    assert listed(first, joined) == {ann.id}
+    assert bob.id not in listed(second, before)
 
 
 def test_staffing_follows_members_and_statuses_across_the_loss_of_a_node(stack, centre, sue, enqueue):
