@@ -1,4 +1,4 @@
-"""`make run` installs what the web app's build reads. A machine that has the test tools would hide a missing package."""
+"""`make run` installs what the web build reads. A machine that has the test tools would hide a missing package."""
 
 import re
 import subprocess
