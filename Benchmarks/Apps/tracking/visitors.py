@@ -91,9 +91,19 @@ class Probe:
     async def lag_seconds(self) -> float:
         """Returns the time from an event's acknowledgement until the customer's journey has it."""
         page = f"/{uuid.uuid4().hex[:8]}"
-        await self._browser.call("POST", f"{self._visitor.path}/events", json.dumps(self._visitor.body(view(page))))
-        start = time.monotonic()
         async with asyncio.timeout(LAG_LIMIT_SECONDS):
+            await self._send(json.dumps(self._visitor.body(view(page))))
+            start = time.monotonic()
             while page.encode() not in await self._node.call("GET", self._journey):
                 await asyncio.sleep(POLL_SECONDS)
         return time.monotonic() - start
+
+    async def _send(self, body: str) -> None:
+        """Repeats the request while a busy server refuses tracked events in favour of open conversations."""
+        while True:
+            status, content = await self._browser.request("POST", f"{self._visitor.path}/events", body)
+            if status == 200:
+                return
+            if status != 503:
+                raise RuntimeError(f"The probe's event failed: {content.decode()}")
+            await asyncio.sleep(POLL_SECONDS)
