@@ -153,8 +153,13 @@ class ChannelAgent:
 
     def accept(self):
         self.conversation = self.centre.accept(self.user)
-        until(lambda: self.user.api.get(f"{self.path}/channel")["received"], "the customer's message")
+        until(self._has_message, "the customer's message")
         return self.conversation
+
+    def _has_message(self):
+        # The cluster can offer a conversation before the applications have stored its account.
+        response = self.user.api.request("GET", f"{self.path}/channel")
+        return response.status_code != 404 and response.raise_for_status().json()["received"]
 
     def try_reply(self, text, files=(), **options):
         body = {"clientId": uuid.uuid4().hex, "text": text, "files": list(files), "options": options}
