@@ -219,6 +219,7 @@ package struct FlowChannel: Sendable {
         try await RunHistory(services: services).flow(of: conversation, before: time)
     }
 
+    /// Returns the latest passage first. That of a run which has not ended yet overlaps all later ones.
     package func passages(of conversation: String) async throws -> [Passage] {
         try await RunHistory(services: services).passages(of: conversation)
     }

@@ -3,9 +3,10 @@
 import pytest
 
 from support.channels import ChannelAgent
+from support.feed import stalled
 from support.flow_runs import step
 from support.providers.twilio import Twilio
-from support.queue_flows import END, after_agent_flow, choose_flows, expect_runs, survey_flow
+from support.queue_flows import END, PATIENT, after_agent_flow, choose_flows, expect_runs, survey_flow, waiting_flow
 from support.waiting import until_equal
 
 pytestmark = pytest.mark.moves_clock
@@ -32,6 +33,29 @@ def test_the_survey_follows_only_the_end_by_the_customers_own_agent(centre):
     for visitor, conversation in interrupted:
         assert (visitor.status()["state"], visitor.texts()) == ("ended", ["Hi"])
         expect_runs(centre, conversation)
+
+
+def test_the_survey_gets_its_answer_while_the_waiting_flow_has_not_learned_of_the_agent(stack, centre):
+    queue = centre.queue(afterContactWork="none")
+    hold = waiting_flow(centre, step("ask", "ask", text="Topic?", saveAs="topic", invalid="end", **PATIENT), END)
+    choose_flows(centre, queue, waitingFlow=hold, afterAgentFlow=survey_flow(centre))
+    visitor = centre.visitor(centre.deployment(queue))
+    conversation = visitor.say("Hi")
+    until_equal(visitor.texts, ["Hi", "Topic?"])
+
+    with stalled(stack, "flowRuns"):
+        ann = centre.agent("Ann Lee", queue)
+        centre.connect(ann)
+        ann.go_on_queue()
+        ann.api.post(f"/conversations/{centre.accept(ann)}/end")
+        until_equal(lambda: visitor.status()["state"], "selfService")
+        until_equal(visitor.texts, ["Hi", "Topic?", "Rate Ann Lee?"])
+        expect_runs(centre, conversation, ("waiting", "running"), ("afterAgent", "running"))
+
+        visitor.say("5")
+
+        until_equal(visitor.texts, ["Hi", "Topic?", "Rate Ann Lee?", "5", "Thanks"])
+    expect_runs(centre, conversation, ("waiting", "connected"), ("afterAgent", "completed"))
 
 
 def test_a_question_for_a_comment_lets_new_requests_reach_an_agent(stack, centre):

@@ -1,4 +1,5 @@
 import AppCore
+import Database
 import FlowEngine
 import Foundation
 import TandemSDK
@@ -6,6 +7,10 @@ import TandemSDK
 /// A part of a conversation that a flow serves without a lease. The conversation's ticket takes the lease's place.
 enum RunPhase: String, Choice {
     case waiting, afterAgent
+
+    /// Sorts a conversation's runs by their ``number(in:)``, the latest first. A run can outlast the start of the next
+    /// one, because its job learns from the feed that its phase is over.
+    static var latestRunFirst: SQL { "abs(lease) DESC, lease" }
 
     /// The agent's segment and the conversation end this far apart at most.
     private static let endTolerance: TimeInterval = 5

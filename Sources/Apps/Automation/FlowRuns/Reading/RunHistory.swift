@@ -66,6 +66,7 @@ struct RunHistory: Sendable {
             """
             SELECT first_message, last_message + 1 AS after, coalesce(is_concealing, false) AS sensitive
             FROM flow_runs LEFT JOIN flow_run_states USING (id) WHERE conversation = \(conversation)
+            ORDER BY \(sql: RunPhase.latestRunFirst)
             """
         ).decode(MessageRange.self).map { range in
             FlowChannel.Passage(

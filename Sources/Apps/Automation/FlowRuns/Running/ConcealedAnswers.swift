@@ -41,7 +41,7 @@ struct ConcealedAnswers {
             LEFT JOIN (
                 SELECT id, phase, media_type, is_concealing, masks FROM flow_runs JOIN flow_run_states USING (id)
                 WHERE conversation = \(conversation)
-                ORDER BY lease DESC LIMIT 1) run ON true
+                ORDER BY \(sql: RunPhase.latestRunFirst) LIMIT 1) run ON true
             """)[0]
         if try known.optional("is_concealed", as: Bool.self) != nil { return try known.decode() }
         let isConcealing: Bool? = try known.optional("is_concealing")
