@@ -101,7 +101,7 @@ def transcript_row(interaction: int, lines: Lines, agent: str, times: Sequence[s
         terms.update(words, map(" ".join, itertools.pairwise(words)), filter(None, map(_ROOTS.get, words)))
     return {
         "interaction": interaction,
-        "transcript": {"lines": said, "recordings": []},
+        "transcript": {"lines": said, "recordings": [], "isIncomplete": False},
         "customer_words": f" {' '.join(lines[0])} ",
         "agent_words": f" {' '.join(lines[1])} ",
         "terms": [*sorted(terms), f"#{interaction // BLOCK_SIZE}"],
