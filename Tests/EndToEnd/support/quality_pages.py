@@ -25,9 +25,10 @@ MONITORS = """(count) => {
     window.picked = 1;
     window.requests = 0;
     navigator.mediaDevices.getDisplayMedia = async (options) => {
+        const deviceId = `screen:${picked}:0`;
         const stream = await request(options);
         const [track] = stream.getVideoTracks();
-        const settings = { ...track.getSettings(), deviceId: `screen:${picked}:0` };
+        const settings = { ...track.getSettings(), deviceId };
         track.getSettings = () => settings;
         requests += 1;
         return stream;
