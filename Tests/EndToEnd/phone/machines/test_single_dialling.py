@@ -4,6 +4,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
+from support.feed import pausing, sql
 from support.machine_calls import agent_on_all_machines, leader_of, origin
 from support.telephony.carrier import RING
 from support.telephony.tones import Tone
@@ -94,3 +95,24 @@ def test_a_number_is_dialled_once_after_clicks_on_all_machines(stack, dialer, an
     talk(dialer, number)
     until(lambda: not ann.api.get("/phone")["calls"], "the call to end")
     assert (statuses, dialer.dialled()) == ([201, 409, 409, 409], [number])
+
+
+def test_a_request_to_an_instance_without_calls_is_performed_by_one_machine(stack, dialer, ann):
+    [number] = dialer.numbers(1)
+    ann.api.post("/phone/calls", {"to": number})
+    call = dialer.call_to(number).answer()
+    call.wait_hears({Tone.AGENT})
+    commands = f"/phone/calls/{ann.api.get('/phone')['calls'][0]['id']}/commands"
+    blocked = "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND query LIKE '%phone_requests%'"
+
+    # One machine is about to take the request, and the other has seen it too.
+    with ThreadPoolExecutor(1) as pool, pausing(stack, "UPDATE OF request ON phone_requests") as wait_paused:
+        sent = pool.submit(ann.api.post, commands, {"action": "keys", "keys": "7"})
+        wait_paused()
+        until_equal(lambda: sql(stack, blocked), ["1"])
+    sent.result()
+    ann.api.post(commands, {"action": "keys", "keys": "#"})
+
+    until(lambda: "#" in call.received_digits(), "the last key")
+    assert call.received_digits() == "7#"
+    call.hang_up()

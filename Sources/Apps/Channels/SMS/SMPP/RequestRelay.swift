@@ -101,7 +101,7 @@ struct RequestRelay: Sendable {
             WHERE outcome IS NULL AND key = (
                 SELECT key FROM smpp_requests
                 WHERE \(sql: isWaiting) AND (session IS NULL OR (session <> \(session) AND NOT is_once))
-                ORDER BY position LIMIT 1) AND (session IS NULL OR \(mayRepeat))
+                ORDER BY position LIMIT 1) AND (session IS NULL OR (\(mayRepeat) AND NOT is_once))
             RETURNING key, message
             """)
         guard let key: String = try rows.first?.get("key") else { return nil }

@@ -76,13 +76,14 @@ struct PhoneRelay: Sendable {
             upTo: .seconds(Self.heartbeat), until: { isDue.exchange(false, ordering: .relaxed) })) != nil
         {
             let now = services.now
+            // After waiting for another machine's claim, PostgreSQL checks only the updated row, `taken`, again.
             let rows = try? await services.database.query(
                 """
                 WITH seen AS (INSERT INTO phone_exchange VALUES (true, \(now))
                     ON CONFLICT (id) DO UPDATE SET seen_at = \(now)),
                 old AS (DELETE FROM phone_requests WHERE time < \(now - 60))
                 UPDATE phone_requests taken SET request = NULL FROM phone_requests own
-                WHERE own.id = taken.id AND own.request IS NOT NULL AND own.time >= \(now - 10)
+                WHERE own.id = taken.id AND taken.request IS NOT NULL AND own.time >= \(now - 10)
                 RETURNING own.id, own.request
                 """)
             for row in rows ?? [] { Task { try await respond(to: row.get("request"), id: row.get("id")) } }
