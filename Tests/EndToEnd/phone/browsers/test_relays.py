@@ -1,5 +1,6 @@
 """Browser phones behind a firewall that drops UDP, with coturn."""
 
+import contextlib
 import socket
 import time
 
@@ -10,7 +11,7 @@ from support.api import pointers
 from support.phone_page import PhonePage, agent_with_browser_phone
 from support.ports import reserve_port
 from support.postgres import frozen
-from support.telephony.office import CENTRE_ADDRESS, OFFICE_ADDRESS, SECRET, Coturn, credentials
+from support.telephony.office import CENTRE_ADDRESS, OFFICE_ADDRESS, SECRET, Coturn, credentials, dropping
 from support.telephony.tones import Tone
 from support.telephony.webrtc import PageAudio
 from support.waiting import until, until_equal
@@ -111,9 +112,11 @@ def test_a_call_outlasts_its_credentials_its_relay_and_postgresql(
             ann.expect_talk(call)
 
 
+@pytest.mark.parametrize("audio_follows", [True, False])
 def test_a_call_moves_to_another_relay_when_the_one_in_use_dies(
-    stack, calls, centre, people, queue, number, firewall, coturn, add_relay
+    stack, office, calls, centre, people, queue, number, firewall, coturn, add_relay, audio_follows
 ):
+    """The browser moves to its spare allocation by itself, where it may get ICE's responses and no audio."""
     user = centre.agent("Ann Lee", queue)
     with Coturn(stack) as other:
         add_relay("First", coturn.urls["tcp"])
@@ -123,10 +126,15 @@ def test_a_call_moves_to_another_relay_when_the_one_in_use_dies(
         call, _ = ann.take_call(calls, number)
         ann.expect_talk(call)
 
-        max([coturn, other], key=Coturn.bytes_written).close()
+        spare, used = sorted([coturn, other], key=Coturn.bytes_written)
+        ports = ", ".join(map(str, until(spare.allocated_ports, "a spare allocation")))
+        rtp = f"udp dport {{ {ports} }} @th,64,8 0x80"
 
-        ann.expect_talk(call)
-        ann.expect_call("Connected")
+        with contextlib.nullcontext() if audio_follows else dropping(office.centre, input=rtp):
+            used.close()
+
+            ann.expect_talk(call)
+            ann.expect_call("Connected")
 
 
 def test_a_visitor_calls_the_demo_shop_through_a_relay(stack, people, firewall, coturn, add_relay):

@@ -49,11 +49,12 @@ def dropping(namespace, **rules):
     chains = "".join(
         f"chain {hook} {{\ntype filter hook {hook} priority 0\n{rule} drop\n}}\n" for hook, rule in rules.items()
     )
-    namespace.run("nft", "-f", "-", text=f"table inet dropping {{\n{chains}}}\n")
+    table = "_".join(["dropping", *rules])
+    namespace.run("nft", "-f", "-", text=f"table inet {table} {{\n{chains}}}\n")
     try:
         yield
     finally:
-        namespace.run("nft", "delete", "table", "inet", "dropping")
+        namespace.run("nft", "delete", "table", "inet", table)
 
 
 def credentials(name):
@@ -89,6 +90,9 @@ class Coturn(Resources):
 
     def bytes_written(self):
         return psutil.Process(self._child.pid).io_counters().write_chars
+
+    def allocated_ports(self):
+        return [connection.laddr.port for connection in psutil.Process(self._child.pid).net_connections("udp")]
 
 
 class Office(Resources):

@@ -241,12 +241,22 @@ export class BrowserLine {
     peer.onconnectionstatechange = () => {
       const isUp = peer.connectionState === "connected";
       this.state.set({ status: isUp ? "on" : "connecting" });
-      if (!isUp) this.reloadAfter(interruptionMs);
+      if (isUp) this.replaceIfSilent(peer).catch(() => undefined);
+      else this.reloadAfter(interruptionMs);
     };
     routeTo(this.speaker, this.settings.get().speaker);
     this.measure();
     this.state.set({ status: "on" });
     this.reload();
+  }
+
+  /** The browser can end an interruption on another path, over which the phone system sends it no audio. */
+  private async replaceIfSilent(peer: RTCPeerConnection): Promise<void> {
+    const received = async () => sampleOf(await peer.getStats()).received;
+    const before = await received();
+    await new Promise((resolve) => setTimeout(resolve, interruptionMs));
+    const isSilent = (await received()) === before;
+    if (isSilent && peer === this.peer && this.microphone && !this.isBusy) await this.connect(this.microphone);
   }
 
   private reloadAfter(delayMs: number): void {
