@@ -34,7 +34,7 @@ def test_CE47_check_11_the_same_task_completes_by_voice_and_by_chat(ivr, knowled
 def test_a_caller_corrects_a_read_back_and_hears_a_source_without_its_address(ivr, knowledge):
     base = knowledge.base(articles={})
     knowledge.article(
-        base, "pets", "Pets on board", "Cats can fly. A cat costs 60 euros.", url="https://help.example/p"
+        base, "pets", "Pets on board", "Pets are allowed on board for 60 euros.", url="https://help.example/p"
     )
     flow = knowledge.flow(knowledge.bot(confirms=True, knowledgeBases=[base]), **PATIENT)
     caller = ivr.call(ivr.number(flow=flow)).expect(QUESTION)

@@ -88,11 +88,16 @@ def test_a_bot_waits_for_the_rest_while_the_visitor_types(stack, centre, knowled
     begin(chat, "On which day?", "hmm")
     stack.advance(seconds=PAUSE - 40)
     socket = chat.visitor.connect()
-    socket.send("typing")
-    # The socket handles frames in order, and refuses this mark.
-    socket.send("read", message="none")
-    socket.expect("markFailed")
-    held(centre, chat.conversation, lambda: stack.advance(seconds=45))
+
+    def type_beyond_the_pause():
+        socket.send("typing")
+        # The socket handles frames in order, and refuses this mark.
+        socket.send("read", message="none")
+        socket.expect("markFailed")
+        stack.advance(seconds=45)
+
+    # The feed can wake the run as soon as the visitor types.
+    held(centre, chat.conversation, type_beyond_the_pause)
     assert chat.say("2031-05-04") == ["Booked: Paris on Sunday, 4 May 2031.", ANYTHING_ELSE]
 
     begin(chat, ANYTHING_ELSE, "zebra")

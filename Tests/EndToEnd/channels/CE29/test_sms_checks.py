@@ -126,7 +126,8 @@ def test_CE29_check_12_a_reply_is_retried_after_the_link_drops(centre, people, s
     desktop.send(text, wait=False)
 
     until(lambda: "sending" in [fault["activity"] for fault in smsc.status()["faults"]], "the dropped link")
-    expect(reply).to_contain_text("Pending")
+    expect(reply).to_contain_text("Waiting to be sent.")
+    expect(reply).to_have_attribute("data-delivery", "pending")
     assert (len(smsc.parts()), smsc.sent()) == (1, [])
     smsc.set(drop_after=None)
     expect(reply).to_contain_text("Sent")
