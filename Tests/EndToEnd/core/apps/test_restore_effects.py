@@ -193,6 +193,16 @@ def test_no_survey_is_repeated_and_accepting_deletes_only_stray_files_without_a_
     assert [path for path in (stray, export, *kept) if path.exists()] == kept
 
 
+def test_an_id_that_was_in_use_before_a_restore_is_not_given_out_again(stack, tmp_path):
+    sequence = "pg_get_serial_sequence('quality_interactions', 'id')"
+    back_up(stack, tmp_path)
+    [used] = sql(stack, f"SELECT setval({sequence}, nextval({sequence}) + 1000000000)")
+
+    roll_back(stack, tmp_path)
+
+    assert int(sql(stack, f"SELECT nextval({sequence})")[0]) > int(used)
+
+
 def test_a_file_that_loses_its_row_stays_until_the_hold_is_released(stack, centre, tmp_path):
     def finish_repairs():
         for key in sql(stack, "SELECT id FROM database_rollbacks"):

@@ -20,6 +20,14 @@ struct RestoreSchema {
         try await transaction.run(Self.loadBatches)
         try await Migrations.apply(migrations, in: transaction)
         try await transaction.query("DROP TABLE tandem_restore.migrations")
+        // The backup's rows do not show which ids were used by deleted rows, or skipped by an earlier restore.
+        try await transaction.query(
+            """
+            SELECT setval(format('tandem_restore.%I', sequencename), live.last_value)
+            FROM pg_sequences live JOIN pg_sequences restored USING (sequencename)
+            WHERE live.schemaname::text = \(liveSchema) AND restored.schemaname = 'tandem_restore'
+                AND live.last_value > coalesce(restored.last_value, 0)
+            """)
     }
 
     /// Records the ``ReplacedFiles``.
