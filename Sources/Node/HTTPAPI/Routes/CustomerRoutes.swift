@@ -102,7 +102,23 @@ enum CustomerRoutes {
             _ = try await find(id.key, request, services)
             try await services.accesses.note(.read, of: [id], by: request, services)
         }
+        await waitUntilIndexed(view, services)
         return view
+    }
+
+    /// Waits until the customer's new identifiers lead to it, so that its next contact creates no second customer.
+    /// A shard that fails ends the wait without an error, because the write is committed.
+    private static func waitUntilIndexed(
+        _ view: CustomerView, before: CustomerView? = nil, _ services: APIServices
+    ) async {
+        var pauses = APIServices.pauses[...]
+        for identifier in view.identifiers where before?.identifiers.contains(identifier) != true {
+            while true {
+                guard let holders = try? await services.system.identifier(identifier).holders() else { return }
+                if holders.contains(view.id) || holders.count >= IdentifierState.holderLimit { break }
+                guard let pause = pauses.popFirst(), (try? await Task.sleep(for: pause)) != nil else { return }
+            }
+        }
     }
 
     /// Returns the `divisions` of a new customer, or of one that had `current` before.
@@ -258,6 +274,7 @@ enum CustomerRoutes {
                 profile, identifiers: identifiers, ifRevision: before.revision)
             switch reply {
             case .view(let view):
+                await waitUntilIndexed(view, before: before, services)
                 return APIAnswer(200, CustomerBody.view(view, at: services.now)).tagged(view.revision)
                     .warningOfAssumedNumbers(in: request, country: country)
             case .changedMeanwhile: continue
