@@ -1,9 +1,10 @@
 """HTML in outgoing mail, remote pictures and the completion of recipients, through the API."""
 
 import base64
-import select
 import socket
 import uuid
+
+import pytest
 
 from support.api import pointers, refused
 from support.images import png
@@ -160,7 +161,9 @@ def test_a_picture_at_a_private_address_is_refused_also_after_a_redirect(mailbox
         pictures = agent.user.api.post(f"{original_of(agent)}/remote-pictures")["pictures"]
 
         assert ["is not a public address" in each["failure"] for each in pictures] == [True, True]
-        assert select.select([private], [], [], 0)[0] == []
+        private.setblocking(False)
+        with pytest.raises(BlockingIOError):
+            private.accept()
 
 
 def test_only_addresses_that_the_divisions_agents_have_entered_are_completed(other_centre, mailbox):

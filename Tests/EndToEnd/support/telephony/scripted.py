@@ -114,8 +114,11 @@ class ScriptedPeer(Resources):
         self._socket.sendto("\r\n".join([*lines, "", body]).encode(), receiver)
 
     def _run(self):
+        # `select.select` refuses the high descriptors of a long run.
+        arrivals = select.poll()
+        arrivals.register(self._socket, select.POLLIN)
         while not self._closed.is_set():
-            if select.select([self._socket], [], [], FRAME_SECONDS)[0]:
+            if arrivals.poll(1000 * FRAME_SECONDS):
                 self._receive(*self._socket.recvfrom(65536))
             for stream in self._streams:
                 stream._exchange_packets(stream.is_sending)
