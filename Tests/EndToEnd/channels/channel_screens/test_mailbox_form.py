@@ -55,6 +55,8 @@ def test_the_servers_are_tested_before_anything_is_saved(centre, people):
         page.get_by_label("Name", exact=True).fill(mail.id)
         page.get_by_label("Queue", exact=True).select_option(queue)
         save(page)
+        # It has no division, so the agents of later tests would be offered it.
+        mail.callback(centre.admin.delete, f"/mailboxes/{mail.id}")
         assert centre.admin.get(f"/mailboxes/{mail.id}")["smtp"]["port"] == server["port"]
 
 
