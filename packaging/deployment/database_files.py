@@ -49,7 +49,7 @@ def check(machine: Machine) -> None:
         machine.host,
         folder / CERTIFICATE.name,
     )
-    imports = "import patroni.ctl, patroni.dcs.etcd3, patroni.psycopg"
+    imports = "import deployment.guarded_patroni, patroni.ctl, patroni.psycopg"
     run("env", f"PYTHONPATH={LIBRARY}/python", sys.executable, "-BPs", "-c", imports)
 
     settings = Document(folder / "settings.yaml")

@@ -18,8 +18,8 @@ class Patroni:
     def __init__(self, machine: Machine) -> None:
         self._name = machine.name
         self._hosts = machine.databases
-        programs = [LIBRARY / "python/patroni/version.py", postgres_programs() / "postgres"]
-        self._service = Service("tandem-patroni", *programs, AUTHORITY)
+        modules = [LIBRARY / "python" / name for name in ("patroni/version.py", "deployment/guarded_patroni.py")]
+        self._service = Service("tandem-patroni", *modules, postgres_programs() / "postgres", AUTHORITY)
 
     def start(self, files_changed: bool) -> None:
         if not self._service.is_active():
