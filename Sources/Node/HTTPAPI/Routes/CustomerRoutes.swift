@@ -74,10 +74,10 @@ enum CustomerRoutes {
 
     private static func create(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let country = try await services.rules().country()
-        let view = try await create(
+        let written = try await create(
             newID(for: request), in: divisions(request, services), country: country, request, services)
-        return APIAnswer(201, CustomerBody.view(view, at: services.now)).tagged(view.revision)
-            .with("Location", "\(all)/\(view.id)").warningOfAssumedNumbers(in: request, country: country)
+        return APIAnswer(201, written.body(at: services.now)).tagged(written.view.revision)
+            .with("Location", "\(all)/\(written.view.id)").warningOfAssumedNumbers(in: request, country: country)
     }
 
     /// Returns the same id for each repetition of a request with an idempotency key.
@@ -91,7 +91,7 @@ enum CustomerRoutes {
     /// Creates the customer in the request's body.
     static func create(
         _ id: CustomerID, in divisions: [String], country: String?, _ request: APIRequest, _ services: APIServices
-    ) async throws -> CustomerView {
+    ) async throws -> WrittenCustomer {
         var (profile, identifiers) = try CustomerBody.read(request.body, country: country, at: services.now)
         profile.divisions = divisions
         let view = try await CallContext.$current.withValue(request.context(keyed: true)) {
@@ -102,23 +102,7 @@ enum CustomerRoutes {
             _ = try await find(id.key, request, services)
             try await services.accesses.note(.read, of: [id], by: request, services)
         }
-        await waitUntilIndexed(view, services)
-        return view
-    }
-
-    /// Waits until the customer's new identifiers lead to it, so that its next contact creates no second customer.
-    /// A shard that fails ends the wait without an error, because the write is committed.
-    private static func waitUntilIndexed(
-        _ view: CustomerView, before: CustomerView? = nil, _ services: APIServices
-    ) async {
-        var pauses = APIServices.pauses[...]
-        for identifier in view.identifiers where before?.identifiers.contains(identifier) != true {
-            while true {
-                guard let holders = try? await services.system.identifier(identifier).holders() else { return }
-                if holders.contains(view.id) || holders.count >= IdentifierState.holderLimit { break }
-                guard let pause = pauses.popFirst(), (try? await Task.sleep(for: pause)) != nil else { return }
-            }
-        }
+        return await WrittenCustomer(view, services)
     }
 
     /// Returns the `divisions` of a new customer, or of one that had `current` before.
@@ -274,8 +258,8 @@ enum CustomerRoutes {
                 profile, identifiers: identifiers, ifRevision: before.revision)
             switch reply {
             case .view(let view):
-                await waitUntilIndexed(view, before: before, services)
-                return APIAnswer(200, CustomerBody.view(view, at: services.now)).tagged(view.revision)
+                let written = await WrittenCustomer(view, before: before, services)
+                return APIAnswer(200, written.body(at: services.now)).tagged(view.revision)
                     .warningOfAssumedNumbers(in: request, country: country)
             case .changedMeanwhile: continue
             case .unknown, .done, .isMerged, .crowded, .copy: throw missing(before.id.key)
