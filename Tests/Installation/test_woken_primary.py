@@ -89,6 +89,17 @@ def test_a_primary_steps_down_for_a_successor_that_has_not_recorded_its_timeline
     wait_until_replicated(first)
 
 
+def test_the_primary_stays_when_etcd_has_lost_its_keys(servers, first):
+    name, started = stored(first, LEADER), sql(first, "SELECT pg_postmaster_start_time()")
+    with stalled(PATRONI, *(server for server in servers if server is not first)):
+        with stalled(POSTGRES, first):
+            until(lambda: not stored(first, LEADER), "the lease to expire", FAILOVER_SECONDS)
+            first.run(f"{ETCDCTL} etcdctl del {SYNC}")
+        assert until(lambda: stored(first, LEADER), "a leader", FAILOVER_SECONDS) == name
+    wait_until_replicated(first)
+    assert sql(first, "SELECT pg_postmaster_start_time()") == started
+
+
 def test_the_primary_stays_when_all_leases_are_revoked(first):
     name, started = stored(first, LEADER), sql(first, "SELECT pg_postmaster_start_time()")
     first.run(ETCDCTL + REVOKE_LEASES)

@@ -38,11 +38,14 @@ class GuardedHa(patroni.ha.Ha):  # type: ignore[misc]
         self.dcs._client.call_rpc = self._send_guarded
 
     def _send_guarded(self, method: str, fields: Message, retry: object = None) -> Message:
-        """Lets etcd create the leader key only if `/sync` is still as this member saw it when it decided to lead."""
+        """Lets etcd create the leader key only if `/sync` is no newer than when this member decided to lead.
+
+        An absent `/sync` passes. After etcd has lost its data, only the primary is sure to have all writes.
+        """
         if method == "/kv/txn":
-            seen = self.cluster.sync.version or "0"
-            unchanged = {"key": base64_encode(self.dcs.sync_path), "target": "MOD", "mod_revision": seen}
-            fields = with_condition(fields, base64_encode(self.dcs.leader_path), unchanged)
+            sync, seen = base64_encode(self.dcs.sync_path), int(self.cluster.sync.version or 0)
+            not_newer = {"key": sync, "target": "MOD", "result": "LESS", "mod_revision": seen + 1}
+            fields = with_condition(fields, base64_encode(self.dcs.leader_path), not_newer)
         response: Message = self._send_to_etcd(method, fields, retry)
         return response
 
