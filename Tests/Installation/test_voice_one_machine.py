@@ -108,7 +108,10 @@ def test_coturn_relays_only_to_the_ports_of_rtpengine(workstation, servers):
             status=None,
         )
 
-    for transport in ("", "-t", "-t -S -p 5349"):
+    # With -S, the client picks a version of TLS at random, including those that coturn is set to refuse.
+    tunnel = f"openssl s_client -quiet -no_ign_eof -nocommands -connect {ADDRESS}:5349"
+    server.run(f"systemd-run systemd-socket-activate --listen {ADDRESS}:5350 --accept --inetd {tunnel}")
+    for transport in ("", "-t", "-t -p 5350"):
         assert "tot_recv_msgs=2" in relay(transport)
     output = relay("", port=5_070)
     assert "tot_send_msgs=2, tot_recv_msgs=0" in output and "tot_recv_msgs=2" not in output
