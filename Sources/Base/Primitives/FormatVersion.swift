@@ -7,9 +7,10 @@ public enum FormatVersion: UInt32, Sendable, Comparable, CaseIterable, WireValue
     case v23 = 23
     case v24 = 24
     case v25 = 25
+    case v26 = 26
 
     public static let oldest = FormatVersion.v23
-    public static let newest = FormatVersion.v25
+    public static let newest = FormatVersion.v26
 
     /// The format of a version floor, or nil if this build does not know it.
     public init?(floor: UInt32) { self.init(rawValue: Self.number(ofFloor: floor)) }

@@ -97,7 +97,8 @@ import Testing
         }
     }
 
-    @Test(arguments: ["d226b56", "5f47f1c"]) func `released encodings never change`(release: String) throws {
+    @Test(arguments: ["d226b56", "5f47f1c", "f35ec9e"])
+    func `released encodings never change`(release: String) throws {
         let tests = URL(filePath: #filePath).appending(path: "../../..").standardized
         let tables = [
             "queue": GoldenBytes.queue, "agent": GoldenBytes.agent, "conversation": GoldenBytes.conversation,
