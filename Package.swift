@@ -1,11 +1,16 @@
 // swift-tools-version: 6.3
 import PackageDescription
 
-let strict: [SwiftSetting] = [
-    .treatAllWarnings(as: .error), .treatWarning("DeprecatedDeclaration", as: .warning),
-    .enableUpcomingFeature("ExistentialAny"), .enableUpcomingFeature("InternalImportsByDefault"),
-    .enableUpcomingFeature("MemberImportVisibility"),
-]
+// Only Scripts/build asks for these. Xcode suppresses the warnings of a package that an app depends on, and the compiler
+// refuses that together with any rule for warnings. A flag on the command line would also reach our dependencies.
+let warnings: [SwiftSetting] =
+    Context.environment["TANDEM_WARNINGS_AS_ERRORS"] == nil
+    ? [] : [.treatAllWarnings(as: .error), .treatWarning("DeprecatedDeclaration", as: .warning)]
+let strict: [SwiftSetting] =
+    warnings + [
+        .enableUpcomingFeature("ExistentialAny"), .enableUpcomingFeature("InternalImportsByDefault"),
+        .enableUpcomingFeature("MemberImportVisibility"),
+    ]
 // Tests of the optimized build hold optimized code against what it must do; to optimize them, too, takes minutes.
 let tests: [SwiftSetting] = strict + [.unsafeFlags(["-Onone", "-gnone"], .when(configuration: .release))]
 
@@ -24,10 +29,7 @@ let standalone: [LinkerSetting] = [
 let withJemalloc = standalone + [.linkedLibrary("jemalloc")]
 
 // The applications use Foundation and Hummingbird in nearly every file, and export nothing outside this package.
-let applications: [SwiftSetting] = [
-    .treatAllWarnings(as: .error), .treatWarning("DeprecatedDeclaration", as: .warning),
-    .enableUpcomingFeature("ExistentialAny"),
-]
+let applications: [SwiftSetting] = warnings + [.enableUpcomingFeature("ExistentialAny")]
 
 let nio = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
 let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
