@@ -49,6 +49,18 @@ import Testing
         return #expect(throws: UnreadableData.self) { try row.decode(Ticket.self) }?.description
     }
 
+    @Test(arguments: ["UTC", "Europe/Oslo", "America/St_Johns", "Asia/Kathmandu", "Africa/Monrovia"])
+    func `a time reads the same in every zone of the transaction`(zone: String) async throws {
+        // Until 1972, Monrovia's offset had seconds.
+        let times = [Date(timeIntervalSince1970: 1_800_000_000.25), Date(timeIntervalSince1970: 1_000)]
+        let read: [Date] = try await Centre().services.database.transaction { transaction in
+            try await transaction.query("SELECT set_config('TimeZone', \(zone), true)")
+            return try await transaction.query("SELECT unnest(\(times.map(\.sqlText))::timestamptz[]) AS time")
+                .map { try $0.get("time") }
+        }
+        #expect(read == times)
+    }
+
     @Test func `properties read the columns with their names in snake case`() async throws {
         let parcel: Parcel = try await rows(
             """

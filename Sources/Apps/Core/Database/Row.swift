@@ -42,17 +42,23 @@ extension Bool: SQLResult {
 }
 
 extension Date: SQLResult {
-    /// Reads `2026-01-31 08:00:00.25+00`; every connection sets that style and zone.
+    /// Reads `2026-01-31 08:00:00.25+05:30`. Every connection sets that style, and a transaction may set any zone.
     package init?(sqlText: String) {
-        let parts = sqlText.split { "- :+".contains($0) }
+        guard let sign = sqlText.lastIndex(where: { $0 == "+" || $0 == "-" }) else { return nil }
+        let parts = sqlText[..<sign].split { "- :".contains($0) }
         let whole = parts.prefix(5).compactMap { Int32($0) }
-        guard parts.count == 7, parts[6] == "00", whole.count == 5, let seconds = Double(parts[5]) else { return nil }
+        let zone = sqlText[sign...].dropFirst().split(separator: ":")
+        let offset = zip(zone, [3_600.0, 60, 1]).compactMap { part, unit in Double(part).map { $0 * unit } }
+        guard parts.count == 6, whole.count == 5, let seconds = Double(parts[5]), !zone.isEmpty,
+            offset.count == zone.count
+        else { return nil }
         var time = tm()
         time.tm_year = whole[0] - 1900
         time.tm_mon = whole[1] - 1
         time.tm_mday = whole[2]
         time.tm_hour = whole[3]
         time.tm_min = whole[4]
-        self.init(timeIntervalSince1970: Double(timegm(&time)) + seconds)
+        let ahead = offset.reduce(0, +) * (sqlText[sign] == "+" ? 1 : -1)
+        self.init(timeIntervalSince1970: Double(timegm(&time)) - ahead + seconds)
     }
 }
