@@ -1,4 +1,3 @@
-import Alerts
 import AppCore
 import DataActions
 import Database
@@ -38,7 +37,11 @@ struct RunAttempt {
             return Result(state: .skipped, detail: "The trigger has moved to another division.")
         }
         do {
-            guard try trigger.isMet(by: variables) else { return try await skip(trigger) }
+            try refuse(lost: trigger.lostAttributes(inConditionWith: variables))
+            guard try trigger.isMet(by: variables) else {
+                return Result(state: .skipped, detail: "The condition is false.")
+            }
+            try refuse(lost: trigger.lostAttributes(inActionWith: variables))
             try await refuseLoop(trigger)
             if let url = trigger.url { return try await call(url, trigger) }
             let progress = try await services.database.query(
@@ -62,20 +65,12 @@ struct RunAttempt {
         ).isEmpty
     }
 
-    /// Raises an alert, at most one a day, if the condition may have been true at the event.
-    private func skip(_ trigger: Trigger) async throws -> Result {
-        let replaced = trigger.replacedAttributes(inConditionWith: variables).joined(separator: ", ")
-        guard !replaced.isEmpty else { return Result(state: .skipped, detail: "The condition is false.") }
-        let division = run.event.division
-        let alert = Alert(
-            key: "triggers/replaced/\(run.trigger)/\(division)/\(TandemJSON.text(of: services.now).prefix(10))",
-            severity: .warning, title: "Trigger \(trigger.name) may have missed a value",
-            detail: "An attribute changed again before Tandem read it, and the condition is false for its later value. "
-                + "The skipped runs name the attribute.",
-            link: "/automation/triggers?tab=runs&state=skipped&trigger=\(run.trigger)",
-            audience: .permission(.manageTriggers, division: division.isEmpty ? nil : division))
-        try await AlertInbox(services).raise(alert, in: services.database)
-        return Result(state: .skipped, detail: "The condition is false, but it read a later value of \(replaced).")
+    /// Leaves it to an administrator whether a later value will do. A redelivery is that decision.
+    private func refuse(lost attributes: [String]) throws(RunFailure) {
+        guard !attributes.isEmpty, run.redeliveries == 0 else { return }
+        throw RunFailure(
+            "The value of \(attributes.joined(separator: ", ")) at the event is no longer known. Redeliver the run to "
+                + "use the later value, or discard it.")
     }
 
     /// Whether the event precedes a rollback, which makes the consumer read it again.

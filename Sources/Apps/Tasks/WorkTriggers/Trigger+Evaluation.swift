@@ -12,11 +12,39 @@ extension Trigger {
         }
     }
 
-    /// Returns the attributes that the condition names, and whose values at the event are no longer known.
-    func replacedAttributes(inConditionWith variables: JSONValue) -> [String] {
-        guard let condition, condition.contains("item.attributes") else { return [] }
-        return (variables["event"]?["replacedAttributes"]?.list ?? []).compactMap(\.text)
-            .filter { condition.contains($0) }
+    /// Returns the attributes that the condition reads, and whose values at the event are no longer known.
+    func lostAttributes(inConditionWith variables: JSONValue) -> [String] {
+        Self.lostAttributes(of: variables, readBy: condition ?? "")
+    }
+
+    /// Does the same for the attributes that the call or the inputs pass on.
+    func lostAttributes(inActionWith variables: JSONValue) -> [String] {
+        guard url != nil else {
+            return Self.lostAttributes(of: variables, readBy: (inputs ?? [:]).values.joined(separator: "\n"))
+        }
+        return Self.lostAttributes(of: variables).filter(sentAttributes(variables).contains)
+    }
+
+    private static func lostAttributes(of variables: JSONValue) -> [String] {
+        (variables["event"]?["replacedAttributes"]?.list ?? []).compactMap(\.text)
+    }
+
+    /// An expression that takes the item or its attributes as a whole can read any of them.
+    private static func lostAttributes(of variables: JSONValue, readBy expressions: String) -> [String] {
+        let lost = lostAttributes(of: variables)
+        guard !lost.isEmpty else { return [] }
+        let use = /\bitem\b(?:\.\??(\w+))?(?:\.\??(\w+)\b(?!\()|\[\??['"]([^'"]+)['"]\])?/.wordBoundaryKind(.simple)
+        let names = expressions.matches(of: use).filter { $0.1 == nil || $0.1 == "attributes" }.map {
+            $0.1 == nil ? nil : $0.2 ?? $0.3
+        }
+        return names.contains(nil) ? lost : lost.filter { names.contains($0[...]) }
+    }
+
+    private func sentAttributes(_ variables: JSONValue) -> [String] {
+        guard let attributes, !attributes.isEmpty else {
+            return variables["event"]?["changedAttributes"]?.list?.compactMap(\.text) ?? []
+        }
+        return attributes
     }
 
     func inputValues(_ variables: JSONValue) throws(RunFailure) -> JSONValue {
@@ -34,8 +62,7 @@ extension Trigger {
     func body(_ variables: JSONValue, _ services: Services) -> String {
         let item = variables["item"] ?? .null
         let event = variables["event"] ?? .null
-        var names = attributes ?? []
-        if names.isEmpty { names = event["changedAttributes"]?.list?.compactMap(\.text) ?? [] }
+        let names = sentAttributes(variables)
         var data = item.setting("attributes", to: .object(names.map { .init($0, item["attributes"]?[$0] ?? .null) }))
         for name in ["by", "previousStatus", "changedFields", "changedAttributes"] {
             data = data.setting(name, to: event[name])

@@ -40,11 +40,13 @@ def test_each_run_has_the_values_of_its_event(stack, centre, work, receiver):
     ]
 
 
-def test_a_run_names_the_attributes_whose_values_are_no_longer_kept(stack, centre, work, receiver):
+def test_a_run_that_needs_a_lost_value_is_a_dead_letter_until_it_is_redelivered(stack, centre, work, receiver):
     claim = work.worktype(attributes=ATTRIBUTES)
     large = create_large(centre, receiver, "created")
-    noted = call_trigger(centre, receiver, "created", name="Noted", condition="item.attributes.note == 'x'")
-    every = call_trigger(centre, receiver, "created", name="Every")
+    sending = call_trigger(centre, receiver, "created", name="Sending", attributes=["amount"])
+    counting = call_trigger(centre, receiver, "created", name="Counting", condition="item.attributes.size() > 5")
+    other = call_trigger(centre, receiver, "created", name="Other", condition="item.attributes.note == 'amount'")
+    noted = call_trigger(centre, receiver, "created", name="Noted", attributes=["note"])
 
     with stalled(stack, "triggers"):
         item = work.item(claim, attributes={"amount": 900, "note": "a"})
@@ -52,12 +54,14 @@ def test_a_run_names_the_attributes_whose_values_are_no_longer_kept(stack, centr
         for amount in range(21):
             set_attributes(work, item, amount=amount)
 
-    wait_for_runs(centre, "succeeded", trigger=every)
-    assert [request.event["data"]["replacedAttributes"] for request in receiver.requests] == [["amount"]]
-    assert [wait_for_runs(centre, "skipped", trigger=trigger)[0]["result"] for trigger in (large, noted)] == [
-        "The condition is false, but it read a later value of amount.",
-        "The condition is false.",
-    ]
-    alerts = centre.user("Ada", ["admin"]).api.get("/alerts", limit=500)["items"]
-    titles = [alert["title"] for alert in alerts if centre.division in alert["key"]]
-    assert titles == ["Trigger Large may have missed a value"]
+    for trigger in (large, sending, counting):
+        [run] = wait_for_runs(centre, "dead", trigger=trigger)
+        assert run["result"].startswith("The value of amount at the event is no longer known.")
+    wait_for_runs(centre, "skipped", trigger=other)
+    wait_for_runs(centre, "succeeded", trigger=noted)
+    assert [request.event["data"]["attributes"] for request in receiver.requests] == [{"note": "a"}]
+
+    centre.admin.post("/trigger-runs/redeliver", {"trigger": sending})
+
+    wait_for_runs(centre, "succeeded", trigger=sending)
+    assert receiver.requests[-1].event["data"]["replacedAttributes"] == ["amount"]
