@@ -235,7 +235,8 @@ let package = Package(
             [
                 "CCurl", "Database", "FileStorage", "TandemSDK", "APIClient", "Cryptography", "JSONDocuments",
                 "Primitives", "HTTPServing", "ServerRuntime", "ConfigurationBatches", "ChildProcesses", "CardNumbers",
-                hummingbird, hummingbirdCore, httpTypes, lifecycle, logging, nio, nioHTTP1, nioHTTPTypes, nioWebSocket,
+                "CZlib", hummingbird, hummingbirdCore, httpTypes, lifecycle, logging, nio, nioHTTP1, nioHTTPTypes,
+                nioWebSocket,
             ]),
         library("Apps/Core", "TermSearch", ["AppCore", "Database", "TextAnalysis"]),
         library("Apps/Core", "SCIM", ["JSONDocuments", "TandemSDK"]),

@@ -113,7 +113,8 @@ enum ImportTable {
             7,
             "Primitives JSONDocuments Cryptography APIClient TandemSDK Database FileStorage HTTPTypes Hummingbird "
                 + "HummingbirdCore NIOCore NIOHTTP1 NIOHTTPTypes NIOHTTPTypesHTTP1 NIOWebSocket ServiceLifecycle Logging "
-                + "HTTPServing ServerRuntime CCurl Foundation Synchronization ConfigurationBatches ChildProcesses CardNumbers"
+                + "HTTPServing ServerRuntime CCurl Foundation Synchronization ConfigurationBatches ChildProcesses "
+                + "CardNumbers CZlib"
         ),
         "FlowEngine": Row(
             8, "Expressions JSONDocuments Localization PhoneNumbers SaidValues TextAnalysis Foundation Synchronization"),

@@ -8,6 +8,7 @@ package struct ProblemKind: Sendable {
     package static let tooLarge = Self(413, "content-too-large", "The content is too large")
     package static let unsupportedMediaType = Self(415, "unsupported-media-type", "The body has another type")
     package static let invalidFields = Self(422, "invalid-fields", "The content breaks a rule")
+    package static let keyReused = Self(422, "idempotency-key-reused", "The key belongs to another request")
     package static let rateLimited = Self(429, "rate-limited", "Too many requests")
     package static let internalError = Self(500, "internal-error", "The request failed")
     package static let notExecuted = Self(503, "not-executed", "The service is not available")

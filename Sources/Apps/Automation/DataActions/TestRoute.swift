@@ -1,14 +1,11 @@
 import AppCore
 import Hummingbird
 import JSONDocuments
-import Synchronization
 
 /// Runs a saved or unsaved action for its author. A test passes an open breaker, and is not counted.
-final class TestRoute: Sendable {
+struct TestRoute: Sendable {
     private let runner: DataActionRunner
     private let limiter = RateLimiter(120, per: 60, of: "tests of data actions")
-    /// Tests by user and `Idempotency-Key`, so that a client's repetition does not call the other system again.
-    private let recent = Mutex(ExpiringCache<String, Task<[UInt8], any Error>>(lifetime: 120, capacity: 100))
     private let actionSchema = DataAction.schema
     private let schema = Schema.named(
         "DataActionTestInput",
@@ -40,14 +37,7 @@ final class TestRoute: Sendable {
                 kind: "data-action-tests", id: id, before: nil, after: action.json(), by: user, at: services.now, in: $0
             )
         }
-        let key = call.request.headers[.named("Idempotency-Key")] ?? Signer.randomID()
-        let name = "\(user.id) \(id) \(body.encoded.hashValue) \(key)"
-        let task = recent.withLock { recent in
-            let task = recent.value(for: name, now: services.now) ?? start(action, inputs: body["inputs"] ?? [:])
-            recent.set(task, for: name, now: services.now)
-            return task
-        }
-        return Response(200, try await task.value)
+        return Response(200, try await report(of: action, inputs: body["inputs"] ?? [:]))
     }
 
     private func action(_ call: Call, unsaved: JSONValue?, _ user: Principal) async throws -> DataAction {
@@ -68,21 +58,19 @@ final class TestRoute: Sendable {
         }
     }
 
-    private func start(_ action: DataAction, inputs: JSONValue) -> Task<[UInt8], any Error> {
-        Task {
-            let began = ContinuousClock.now
-            var call: ActionCall?
-            var failure: DataActionFailure?
-            do {
-                call = try await runner.call(action)
-                try call?.accept(inputs)
-                _ = try await call?.run()
-            } catch let error as DataActionFailure {
-                failure = error
-            }
-            let duration = ContinuousClock.now - began
-            var report = TestReport(call?.trace ?? CallTrace(), of: action)
-            return report.json(failure: failure, duration: duration).encoded
+    private func report(of action: DataAction, inputs: JSONValue) async throws -> [UInt8] {
+        let began = ContinuousClock.now
+        var call: ActionCall?
+        var failure: DataActionFailure?
+        do {
+            call = try await runner.call(action)
+            try call?.accept(inputs)
+            _ = try await call?.run()
+        } catch let error as DataActionFailure {
+            failure = error
         }
+        let duration = ContinuousClock.now - began
+        var report = TestReport(call?.trace ?? CallTrace(), of: action)
+        return report.json(failure: failure, duration: duration).encoded
     }
 }

@@ -16,7 +16,7 @@ package enum BulkActions: Feature {
             ) { (call: Call, user: Principal, request: BulkRequest) -> ItemList<BulkResult> in
                 let run = BulkRun(
                     change: try request.change(), reason: request.reason,
-                    key: call.request.headers[.named("Idempotency-Key")], user: user, services: call.services)
+                    key: call.idempotencyKey, user: user, services: call.services)
                 return ItemList(try await run.perform(on: request.conversations))
             })
     }

@@ -4,7 +4,7 @@ import Cryptography
 extension Call {
     /// Returns an id for a new resource. A request that repeats its `Idempotency-Key` gets the same id.
     func createdID(for user: Principal) -> String {
-        guard let key = request.headers[.named("Idempotency-Key")] else { return Signer.randomID() }
+        guard let key = idempotencyKey else { return Signer.randomID() }
         return String(Secrets.hex(Digest.of("\(user.id)\n\(key)")).prefix(32))
     }
 }

@@ -137,7 +137,7 @@ struct NotificationRoutes: Sendable {
         guard address.contains("@") == (attempt.channel == .email) else {
             throw Problem.invalid("/to", "is not an address of the account's channel")
         }
-        if let key = call.request.headers[.named("Idempotency-Key")] {
+        if let key = call.idempotencyKey {
             attempt.id = String("\(user.id) \(key)".digest.prefix(32))
         }
         let queueDivision = try await check(input, context, user)

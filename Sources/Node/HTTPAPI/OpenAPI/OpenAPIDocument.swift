@@ -91,12 +91,7 @@ enum OpenAPIDocument {
             OpenAPI.queryParameter($0.name, isRequired: $0.isRequired, note: $0.note, schema: $0.schema)
         }
         if let rule = route.queryRule { all.append(filter(rule, of: route.query)) }
-        if route.isKeyed {
-            all.append(
-                header(
-                    "Idempotency-Key", "Makes retries safe for 24 hours.",
-                    Schema.text(1...RequestHeaders.keyLimit, RequestHeaders.keyPattern).openAPI))
-        }
+        if route.isKeyed { all.append(IdempotencyKey.parameter) }
         if route.isConditional {
             // With `*` inside the pattern schemathesis finds no valid value, and sends an invalid one as valid.
             let condition: JSONValue = [

@@ -114,9 +114,7 @@ extension Problem {
     }
 
     static func keyReused() -> Problem {
-        Problem(
-            422, "idempotency-key-reused", "The key belongs to another request",
-            "This Idempotency-Key came with another body before. Nothing changed. Use a new key.")
+        Problem(.keyReused, IdempotencyKey.reuseDetail)
     }
 
     static func contentTooLarge() -> Problem {

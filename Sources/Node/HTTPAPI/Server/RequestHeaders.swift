@@ -1,15 +1,11 @@
+import HTTPServing
+
 /// Rules for header fields that more than one route has.
 enum RequestHeaders {
-    static let keyLimit = 255
-    /// Visible ASCII characters.
-    static let keyPattern = "^[!-~]+$"
-
     /// - Throws: a 400 problem unless the key has 1 to 255 visible ASCII characters.
     static func idempotencyKey(_ text: String?) throws(Problem) -> String? {
         guard let text else { return nil }
-        guard (1...keyLimit).contains(text.utf8.count), text.utf8.allSatisfy({ (0x21...0x7E).contains($0) }) else {
-            throw .malformed("The Idempotency-Key must have 1 to \(keyLimit) visible ASCII characters")
-        }
+        guard IdempotencyKey.isValid(text) else { throw .malformed(IdempotencyKey.rule) }
         return text
     }
 

@@ -107,7 +107,7 @@ struct RunRoutes: Sendable {
         request.externalId = input.externalId
         request.threadKey = input.threadKey
         let conversation = try await cluster.createConversation(
-            request, key: call.request.headers[.named("Idempotency-Key")])
+            request, key: call.idempotencyKey)
         guard let id = try await channel.start(program, on: conversation, inputs: inputs, awaitsMessage: false) else {
             throw Problem.conflict("The request names the conversation \(conversation.id), which began without a flow.")
         }

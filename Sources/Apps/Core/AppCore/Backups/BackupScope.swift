@@ -46,7 +46,7 @@ struct BackupScope: Sendable {
 
     init(_ features: [any Feature.Type], _ migrations: [Migrations]) {
         self.migrations = migrations
-        transientTables = features.flatMap { $0.transientTables + $0.progressTables }
+        transientTables = [RequestLog.table] + features.flatMap { $0.transientTables + $0.progressTables }
         automaticTables = Self.housekeepingTables + features.flatMap { $0.automaticTables }
         fileTables = features.flatMap { $0.fileTables }
     }

@@ -10,6 +10,13 @@ package enum Security: Sendable {
     var isCrossOrigin: Bool {
         if case .widget = self { true } else { false }
     }
+
+    var needsUser: Bool {
+        switch self {
+        case .open, .widget: false
+        case .roles, .permission: true
+        }
+    }
 }
 
 /// The access rule of a route. Its check returns the identity that the handler receives.

@@ -26,6 +26,8 @@ package final class Call {
     /// The query parameters that the route declares, after validation.
     package private(set) var query: [String: String] = [:]
     var pass: AdmissionGate.Pass?
+    /// Covers the part of the body that has been read. Nil unless the request is recorded.
+    var bodyChecksum: BodyChecksum?
     let channel: any Channel
     private var isCounted = false
 
@@ -77,7 +79,9 @@ package final class Call {
         let timer = watchForSlowBody()
         defer { timer?.cancel() }
         do {
-            return try await BodyReader.read(request.body, headers: request.headers, limit: limit, on: channel)
+            let body = try await BodyReader.read(request.body, headers: request.headers, limit: limit, on: channel)
+            bodyChecksum?.add(body)
+            return body
         } catch let failure as BodyReader.Failure {
             throw Problem(failure, limit: limit)
         }
@@ -97,7 +101,9 @@ package final class Call {
         for try await piece in request.body {
             remaining -= piece.readableBytes
             guard remaining >= 0 else { throw Problem(.tooLarge, limit: limit) }
-            try await receive(Array(buffer: piece))
+            let bytes = Array(buffer: piece)
+            bodyChecksum?.add(bytes)
+            try await receive(bytes)
         }
     }
 

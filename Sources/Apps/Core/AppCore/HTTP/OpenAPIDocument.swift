@@ -57,6 +57,7 @@ enum OpenAPIDocument {
         let inQuery = route.query.map {
             OpenAPI.queryParameter($0.name, isRequired: $0.isRequired, note: $0.note, schema: $0.schema)
         }
+        let inHeader = route.isKeyed ? [IdempotencyKey.parameter] : []
         let problem = OpenAPI.problemResponse("The request was refused or failed.")
         let responses = route.statuses.map { status in
             let description = JSONValue.text(status == 201 ? "Created." : "Done.")
@@ -68,7 +69,7 @@ enum OpenAPIDocument {
         }
         let operation = JSONValue.fields([
             "operationId": .text(route.method.rawValue.lowercased() + words.joined()), "summary": .text(route.summary),
-            "tags": ["applications"], "parameters": .list(inPath + inQuery),
+            "tags": ["applications"], "parameters": .list(inPath + inQuery + inHeader),
             "requestBody": route.input.openAPI.map { OpenAPI.requestBody($0) },
             "responses": .object(responses + [.init("default", problem)]),
         ])

@@ -24,8 +24,15 @@ extension Response {
             !(call.mayReturnSecrets ?? ResponseCompression.mayReturnSecrets(call.request.head)),
             ResponseCompression.negotiate(&head, for: call.request.head)
         else { return }
+        let plain = try await collectBody()
+        body = ResponseBody(byteBuffer: await ResponseCompression.compress(plain))
+    }
+
+    /// Returns the body, which can still be sent afterwards.
+    mutating func collectBody() async throws -> ByteBuffer {
         let collector = Collector()
         try await body.write(collector)
-        body = ResponseBody(byteBuffer: await ResponseCompression.compress(collector.bytes ?? ByteBuffer()))
+        if let bytes = collector.bytes { body = ResponseBody(byteBuffer: bytes) }
+        return collector.bytes ?? ByteBuffer()
     }
 }

@@ -1,3 +1,4 @@
+import HTTPServing
 import Hummingbird
 import JSONDocuments
 import TandemSDK
@@ -30,6 +31,8 @@ package struct Route: Sendable {
     let handle: @Sendable (Call) async throws -> Response
     /// Whether another standard defines the route, which keeps it out of the OpenAPI document.
     private(set) var followsOwnStandard = false
+    /// Whether an `Idempotency-Key` makes a repetition safe.
+    private(set) var isKeyed = false
 
     /// An endpoint of OAuth, OpenID Connect or SCIM. The handler checks credentials, path and query itself.
     /// - Parameter isRateLimited: false for requests between instances. Those that get 401 are still limited.
@@ -66,11 +69,18 @@ package struct Route: Sendable {
         self.input = input
         self.output = output
         self.statuses = statuses
+        let isKeyed = method == .post && access.security.needsUser
+        let isRecorded = isKeyed && !RepeatableRoutes.contains(path)
+        self.isKeyed = isKeyed
         handle = { call in
             let identity = try await access.check(call)
             try call.applyRateLimit(for: identity as? Principal)
             try call.readQuery(query)
-            return try await handler(call, identity)
+            guard isKeyed, let key = call.idempotencyKey else { return try await handler(call, identity) }
+            guard IdempotencyKey.isValid(key) else { throw Problem.malformed(IdempotencyKey.rule + ".") }
+            guard isRecorded else { return try await handler(call, identity) }
+            let user = if let user = identity as? Principal { user } else { try await call.principal() }
+            return try await call.once(for: user) { try await handler(call, identity) }
         }
     }
 

@@ -58,6 +58,7 @@ extension DataKind {
         consent.tables("erasure_digests", bound: "One hash for each erased address, conversation and mention")
             .tables("doubtful_erasures", bound: "Until you settle the entry"),
         working.tables("routed_inputs", bound: "\(InputsInFlight.days) days").sweeping(InputsInFlight.expiry),
+        working.tables(RequestLog.table, bound: "1 day").sweeping(RequestLog.expiry),
         working.tables("migrations", "feed_positions", "retention_defaults", "retention_horizons", bound: "Fixed rows")
             .tables("feed_deferred", bound: "Until the event is applied")
             .tables("backups", "restores", "restore_batches", bound: "Backups in progress, and the latest restore"),

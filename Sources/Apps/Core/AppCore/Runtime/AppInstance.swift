@@ -91,7 +91,7 @@ package struct AppInstance: Service {
             [
                 JobQueue.schema, ConfigurationTables.schema, ConfigurationTables.secrets, FeedPositions.schema,
                 ErasedConversations.schema, DeferredEvents.schema, JobQueue.tracing, DoubtfulErasures.schema,
-                DeletedParts.schema,
+                DeletedParts.schema, RequestLog.schema,
             ])
         return [core] + features.map { Migrations(feature: $0.name, $0.migrations) }
     }

@@ -57,8 +57,7 @@ struct WhatIfRoutes: Sendable {
     }
 
     private static func key(of call: Call) throws -> String? {
-        let key = call.request.headers[.named("Idempotency-Key")]
-        guard key?.utf8.count ?? 0 <= 255 else { throw Problem.malformed("Idempotency-Key is longer than 255 bytes.") }
+        let key = call.idempotencyKey
         return key
     }
 

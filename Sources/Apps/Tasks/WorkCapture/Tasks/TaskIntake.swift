@@ -46,7 +46,7 @@ struct TaskIntake: Sendable {
 
     /// Returns the id that the rows of a request share. A repetition with its `Idempotency-Key` gets the same one.
     func batch(_ call: Call, _ user: Principal, content: [UInt8]) -> String {
-        guard let key = call.request.headers[.named("Idempotency-Key")] else { return Signer.randomID() }
+        guard let key = call.idempotencyKey else { return Signer.randomID() }
         let scope = Array("\(user.id)\n\(call.request.uri.path)\n\(key)\n".utf8)
         return Secrets.hex(Array(Secrets.sha256(scope + content).prefix(16)))
     }

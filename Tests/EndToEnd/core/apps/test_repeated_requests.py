@@ -1,0 +1,123 @@
+"""A POST of the applications acts once for its Idempotency-Key."""
+
+import gzip
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+
+from support.accounts import ApiClient
+from support.api import Api, refused
+from support.feed import pausing, postgres_client, refusing, sql
+from support.fixtures import own_stack
+from support.instance import Instance
+from support.retention import count, run_job
+from support.waiting import until_equal
+
+stack = own_stack(test_clock=True)
+
+
+class NewSecret:
+    """One request for a further secret of an API client."""
+
+    def __init__(self, centre):
+        self.admin = centre.admin
+        self.client = ApiClient(centre)
+        self.admin.delete(self.client.secret_path)
+        self.key = uuid.uuid4().hex
+
+    def send(self, body=None, api=None):
+        headers = {"Idempotency-Key": self.key}
+        return (api or self.admin).request("POST", f"{self.client.path}/secrets", body or {}, headers=headers)
+
+    def count(self):
+        return len(self.admin.get(f"{self.client.path}/secrets")["items"])
+
+
+def test_a_repetition_gets_the_first_secret_from_any_instance_and_the_database_cannot_read_it(stack, centre):
+    request = NewSecret(centre)
+    first = request.send()
+
+    with Instance(stack) as other:
+        repeated = request.send(api=Api(other.url, stack.token("admin")))
+
+    assert (first.status_code, repeated.status_code, repeated.json()) == (201, 201, first.json())
+    assert request.count() == 1
+    dump = postgres_client(stack, "pg_dump")
+    assert first.json()["secret"] not in dump and request.key not in dump
+
+
+def test_a_key_belongs_to_one_caller_and_one_body(stack, centre):
+    request = NewSecret(centre)
+    first = request.send().json()
+
+    refused(request.send({"expiresAt": "2099-01-01T00:00:00Z"}), 422, "idempotency-key-reused")
+    assert request.send(api=stack.api("admin", subject="other")).json()["secret"] != first["secret"]
+    assert request.count() == 2
+
+    request.key = "two words"
+    assert "visible ASCII" in refused(request.send(), 400)["detail"]
+
+
+def test_a_refused_request_leaves_its_key_free(centre):
+    request = NewSecret(centre)
+
+    refused(request.send({"unknown": 1}), 422, "invalid-fields")
+
+    assert request.send().status_code == 201
+
+
+def test_a_repetition_waits_for_the_first_request(stack, centre):
+    request = NewSecret(centre)
+    with ThreadPoolExecutor() as pool:
+        with pausing(stack, "INSERT ON client_secrets") as wait_for_pause:
+            responses = [pool.submit(request.send, api=stack.api("admin")) for _ in range(3)]
+            wait_for_pause()
+        secrets = {response.result().json()["secret"] for response in responses}
+
+    assert (len(secrets), request.count()) == (1, 1)
+
+
+def test_a_request_that_failed_midway_is_not_run_again(stack, centre):
+    request = NewSecret(centre)
+    with refusing(stack, "INSERT ON client_secrets", "true"):
+        refused(request.send(), 500)
+
+    assert "may have taken effect" in refused(request.send(), 409)["detail"]
+    assert request.count() == 0
+
+
+def test_an_upload_is_stored_once_whether_or_not_it_is_compressed(centre):
+    chat, key = centre.chat(), {"Idempotency-Key": uuid.uuid4().hex, "Content-Type": "text/plain"}
+
+    def upload(content, **headers):
+        path = f"{chat.path}/files?name=a.txt"
+        return chat.agent.api.request("POST", path, content=content, headers=key | headers)
+
+    first = upload(b"one")
+
+    assert first.status_code == 201
+    assert upload(b"one").json() == upload(gzip.compress(b"one"), **{"Content-Encoding": "gzip"}).json() == first.json()
+    for other in (b"two", b"longer"):
+        refused(upload(other), 422, "idempotency-key-reused")
+
+
+def test_every_post_of_a_user_declares_the_key(centre):
+    operations = {
+        path: item["post"] for path, item in centre.admin.get("/openapi.json")["paths"].items() if "post" in item
+    }
+    of_users = [path for path, operation in operations.items() if {"session": []} in operation.get("security", [])]
+
+    assert len(of_users) > 200
+    assert [path for path in of_users if "Idempotency-Key" not in str(operations[path]["parameters"])] == []
+
+
+def test_a_key_and_its_response_are_deleted_after_a_day(stack, centre):
+    request = NewSecret(centre)
+    request.send()
+    stored = f"request_keys WHERE time <= '{sql(stack, 'SELECT max(time) FROM request_keys')[0]}'"
+
+    stack.advance(hours=25)
+    run_job(stack)
+
+    until_equal(lambda: count(stack, stored), 0)
+    assert request.send(api=stack.api("admin")).status_code == 201
+    assert request.count() == 2
