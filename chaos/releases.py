@@ -11,7 +11,7 @@ from cluster import Failed
 ROOT = Path(__file__).resolve().parent.parent
 RELEASE = "5f47f1c"
 # The version floor that an upgrade from RELEASE ends with.
-NEW_FLOOR = 3
+NEW_FLOOR = 4
 SERVERS = ["tandem-node", "tandem-apps", "tandemctl"]
 
 

@@ -47,7 +47,7 @@ def test_a_new_installation_carries_a_call(workstation, servers, telephony, read
     provide_asterisk(workstation)
     reader.type("""export TANDEM_CONFIG=$PWD/acme/contexts.yaml
         tandem-deploy acme tandem_*.deb; tandemctl apply -f acme/centre.yaml""")
-    assert "Version floor: 3 " in reader.type("tandemctl version-floor show")
+    assert "Version floor: 4 " in reader.type("tandemctl version-floor show")
     until_equal(telephony.machines, ALL_UP)
     for server in servers:
         assert set(UNITS) <= set(daemons(server))

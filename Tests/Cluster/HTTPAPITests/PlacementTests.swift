@@ -105,11 +105,11 @@ import Testing
     @Test func `the version floor is shown, and rises to no more than everybody reads`() async throws {
         try await withCluster { admin, node in
             let shown = try await admin.send("GET", "/api/v1/cluster/version-floor").body
-            #expect(shown["floor"]?.integer == 3 && shown["highestPossible"]?.integer == 3)
+            #expect(shown["floor"]?.integer == 4 && shown["highestPossible"]?.integer == 4)
             #expect(shown["nodes"]?.list?.map { $0["id"]?.text } == [node])
-            let same = try await admin.send("POST", "/api/v1/cluster/version-floor", json: ["floor": .integer(3)])
+            let same = try await admin.send("POST", "/api/v1/cluster/version-floor", json: ["floor": .integer(4)])
             #expect(same.status == 204)
-            let higher = try await admin.send("POST", "/api/v1/cluster/version-floor", json: ["floor": .integer(4)])
+            let higher = try await admin.send("POST", "/api/v1/cluster/version-floor", json: ["floor": .integer(5)])
             #expect(higher.status == 409)
         }
     }

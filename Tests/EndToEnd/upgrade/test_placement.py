@@ -6,7 +6,7 @@ from support.released import ReleaseNodes
 from support.shards import shard_number
 from support.waiting import until, until_equal
 
-FORMAT, FLOOR = 25, 3
+FORMAT, FLOOR = 26, 4
 
 
 def test_only_new_queues_join_a_group_and_a_retry_crosses_the_raise_of_the_floor():

@@ -9,7 +9,7 @@ from support.api import refused
 from support.released import ANSWERS, ReleaseNodes, differences
 from support.waiting import until, until_equal
 
-FORMAT, FLOOR = 25, 3
+FORMAT, FLOOR = 26, 4
 CHANGING = {"asOf"}
 BACKLOG = sorted(answer["id"] for answer in ANSWERS.values() if answer.get("queue") == "backlog")
 RESTORE = ["backup", "restore", "--keys", "backup-keys.jsonl", "--yes"]
