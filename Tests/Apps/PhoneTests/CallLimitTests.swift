@@ -117,9 +117,6 @@ struct CallLimitTests {
         var plan = DialPlan()
         plan.country = "US"
         let numbers = ["+19005550123", "+449098790123", "+881612345678", "+14165550123", "+18765550123", "4711"]
-        #expect(numbers.allSatisfy { plan.limitRefusal(of: $0, from: []) == nil })
-
-        plan.hasDefaultLimit = true
 
         #expect(numbers.filter { plan.limitRefusal(of: $0, from: []) != nil } == Array(numbers.prefix(3)))
         #expect(numbers.filter { !plan.isAbroad($0) } == ["+19005550123", "+14165550123", "4711"])

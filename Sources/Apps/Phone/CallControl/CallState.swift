@@ -58,9 +58,11 @@ package struct Party: Codable, Equatable, Sendable {
     /// A user's call to an emergency number, which passes all limits.
     package struct Emergency: Codable, Equatable, Sendable {
         package let user: String
+        /// Empty if no location applies.
         package let location: String
         /// False if no location covers the user, so that this one only supplies trunks and staff.
         package let isLocated: Bool
+        /// Empty if each trunk shows its own.
         package let callerID: String
         package var isReported = false
 

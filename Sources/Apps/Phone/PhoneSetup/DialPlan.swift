@@ -46,8 +46,6 @@ package struct DialPlan: Sendable {
     package var locations: [String: EmergencyLocation] = [:]
     package var limits: [String: CallLimit] = [:]
     package var relays: [String: RelayServer] = [:]
-    /// Whether callers without a call limit have the default one.
-    package var hasDefaultLimit = false
     private(set) var ownAreas: Set<CallingArea> = []
     private var phonesByUser: [String?: String] = [:]
     private var numbersByUser: [String?: [String]] = [:]
@@ -153,9 +151,10 @@ package struct DialPlan: Sendable {
 
     /// By user.
     package var shortestNumbers: [String: String] {
-        Dictionary(numbers.values.compactMap { own in own.user.map { ($0, own.number) } }) {
-            ($0.count, $0) < ($1.count, $1) ? $0 : $1
-        }
+        Dictionary(
+            uniqueKeysWithValues: numbersByUser.keys.compactMap(\.self).compactMap { user in
+                number(of: user).map { (user, $0) }
+            })
     }
 
     package func trunk(ofEndpoint name: String) -> (id: String, trunk: Trunk)? {
@@ -182,7 +181,9 @@ package struct DialPlan: Sendable {
     }
 
     /// Returns a user's number: for outside calls an international one, and otherwise the shortest.
+    /// An extension with the digits of an emergency number does not count, because dialling it calls for help.
     package func number(of user: String, isOutside: Bool = false) -> String? {
-        numbersByUser[user]?.filter { !isOutside || $0.hasPrefix("+") }.min { ($0.count, $0) < ($1.count, $1) }
+        numbersByUser[user]?.filter { isOutside ? $0.hasPrefix("+") : !isEmergencyNumber($0) }
+            .min { ($0.count, $0) < ($1.count, $1) }
     }
 }

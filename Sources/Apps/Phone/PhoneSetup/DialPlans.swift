@@ -99,8 +99,8 @@ package final class DialPlans: Sendable {
             let plan = try await load(services, country: nil)
             if let call = plan.emergencyCall(to: test.number, by: "", in: test.division.map { [$0] }, now: services.now)
             {
-                let name = plan.locations[call.emergency?.location ?? ""]?.name ?? ""
-                let reason = "This is an emergency number of \(name)."
+                let name = plan.locations[call.emergency?.location ?? ""]?.name
+                let reason = name.map { "This is an emergency number of \($0)." } ?? "This is an emergency number."
                 return DialTestResult(kind: .outside, number: call.number, trunks: call.trunks, reason: reason)
             }
             return switch plan.destination(of: test.number, from: [test.division ?? "*"]) {
@@ -139,7 +139,6 @@ package final class DialPlans: Sendable {
         plan.locations = try await all(areIndependent: true)
         plan.relays = try await all(areIndependent: true)
         plan.limits = try await all()
-        plan.hasDefaultLimit = try await CallLimit.hasDefaults(in: services.database)
         plan.staff = try await StaffMember.read(in: services.database)
         plan.prompts = try await PromptAudio(services).recorded(among: all())
         plan.fragmentSets = try await FragmentStore(database: services.database).recorded(

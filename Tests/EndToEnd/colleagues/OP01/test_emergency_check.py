@@ -21,7 +21,7 @@ def test_OP01_check_12_an_emergency_call_passes_restrictions_shows_its_location_
     ann, bob = calls.desk_phone(ann, Tone.AGENT), calls.desk_phone(bob, Tone.COLLEAGUE)
     calls.number("Ann", user=ann.id)
     carrier.call(calls.outside_number(), calls.number(queue=calls.queue())).wait_connected()
-    assert ann.phone.dial("110").wait_ended() == 403
+    assert ann.phone.dial("4711").wait_ended() == 403
 
     ann.phone.dial("112").wait_hears({Tone.OUTSIDE})
 

@@ -11,7 +11,7 @@ struct CallerPresentation {
     /// - Parameter origin: the party whom the called one is to talk with.
     init(to seat: Seat, from origin: Party?, in call: CallState, on trunk: Trunk) {
         if let emergency = call.parties[seat]?.emergency {
-            callerID = emergency.callerID
+            callerID = emergency.callerID.isEmpty ? trunk.callerId : emergency.callerID
             return
         }
         let own = call.ownNumber.flatMap { $0.hasPrefix("+") ? $0 : nil } ?? trunk.callerId

@@ -18,7 +18,7 @@ enum TrunkAdmission {
         let user = call.inviter ?? session.routing?.owner ?? call.customer.user
         let caller = user ?? call.ownNumber ?? call.customer.trunk ?? ""
         let divisions = call.conversation == nil ? user.flatMap { plan.staff[$0]?.divisions } : nil
-        guard let (id, limit) = plan.limit(for: divisions ?? session.divisions) else { return true }
+        let (id, limit) = plan.limit(for: divisions ?? session.divisions)
         let isAbroad = plan.isAbroad(number)
         var claim = LimitClaim(call: call.id)
         if isAbroad || user != nil {

@@ -6,12 +6,12 @@ import JSONDocuments
 package struct CallLimit: ConfigurationKind {
     package static let info = KindInfo.telephony(
         "call-limits", "Call limits", "call limit",
-        "Limits on outside calls, against toll fraud. Without any, a new installation applies the default values.")
-    /// Applies in an installation that was created with call limits, where no document does.
+        "Limits on outside calls, against toll fraud. Without any, the default values apply.")
+    /// Applies where no document does.
     static let standard = CallLimit(
         name: "Default", divisions: [], allowsPremiumRate: false, countries: [], callsPerHour: 300,
         callsAbroadPerHour: 60, callsAbroadAtOnce: 20, minutesAbroad: 240)
-    /// `telephony` is recorded after its last script, so it is missing only in a new installation.
+    /// Only the previous release reads this table, while it runs beside this one.
     static let migration = """
         CREATE TABLE call_limit_defaults (id boolean PRIMARY KEY);
         INSERT INTO call_limit_defaults SELECT true WHERE NOT EXISTS (SELECT FROM migrations WHERE feature = 'telephony');
@@ -47,10 +47,6 @@ package struct CallLimit: ConfigurationKind {
         FieldRule(.integer(0...100_000), title: title, note: note, standard: .integer(Int64(standard)))
     }
 
-    static func hasDefaults(in database: some SQLExecutor) async throws -> Bool {
-        try await !database.query("SELECT FROM call_limit_defaults").isEmpty
-    }
-
     package func problems() -> [FieldProblem] {
         countries.enumerated().filter { CallingArea(country: $0.element) == nil }.map {
             FieldProblem("/countries/\($0.offset)", "must be a country's code in capitals, such as FR")
@@ -68,10 +64,10 @@ package struct CallLimit: ConfigurationKind {
 
 extension DialPlan {
     /// Returns the limit for a caller of these divisions, with its id. That of the defaults is empty.
-    package func limit(for divisions: [String]) -> (id: String, limit: CallLimit)? {
+    package func limit(for divisions: [String]) -> (id: String, limit: CallLimit) {
         let own = limits.filter { $0.value.divisions.contains(where: divisions.contains) }.min { $0.key < $1.key }
         if let found = own ?? limits.first(where: \.value.divisions.isEmpty) { return (found.key, found.value) }
-        return hasDefaultLimit ? ("", .standard) : nil
+        return ("", .standard)
     }
 
     /// Whether the number is neither in the organization's country nor in that of one of its numbers. If none of those
@@ -83,7 +79,7 @@ extension DialPlan {
 
     /// Returns a sentence if the caller's limit forbids the number.
     package func limitRefusal(of number: String, from divisions: [String]) -> String? {
-        guard let limit = limit(for: divisions)?.limit else { return nil }
+        let limit = limit(for: divisions).limit
         let area = CallingArea(number: number)
         if !limit.allowsPremiumRate, area?.isPremiumRate(number) == true {
             return "The call limit \"\(limit.name)\" forbids premium-rate and satellite numbers such as \(number)."

@@ -1,15 +1,12 @@
 import AppCore
-import CallControl
 import Database
-import Foundation
 import JSONDocuments
 
 /// A place from which users call the emergency services.
 package struct EmergencyLocation: ConfigurationKind {
     package static let info = KindInfo(
         path: "emergency-locations", title: "Emergency locations", singular: "emergency location",
-        description:
-            "Calls to emergency numbers pass all routes and limits, show the location's number and alert staff.",
+        description: "The caller ID, address, trunks and staff for calls to emergency numbers from one place.",
         read: .readTelephony, write: .manageTelephony, isShared: false)
     package static let rules = [
         "name": FieldRule(.text(1...200)),
@@ -58,31 +55,5 @@ package struct EmergencyLocation: ConfigurationKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         try await requireUnique(id, at: "", limit: 2_000, services, in: transaction) { _ in nil }
-    }
-}
-
-extension DialPlan {
-    /// Returns whether emergency services see this number, and so call it back.
-    package func isEmergencyCallerID(_ number: String?) -> Bool { locations.values.contains { $0.callerId == number } }
-
-    /// Returns the party for a user's call to an emergency number; nil for any other number.
-    ///
-    /// A user whom no location covers still gets through, by the first location that has the number.
-    /// - Parameter divisions: replace the user's.
-    package func emergencyCall(to text: String, by user: String, in divisions: [String]? = nil, now: Date) -> Party? {
-        let number = Self.removingPunctuation(from: text)
-        let serving = locations.filter { $0.value.numbers.contains(number) }.sorted { $0.key < $1.key }
-        let divisions = divisions ?? staff[user]?.divisions ?? []
-        let own =
-            serving.first { $0.value.users.contains(user) }
-            ?? serving.first { $0.value.divisions.contains(where: divisions.contains) }
-            ?? serving.first { $0.value.users.isEmpty && $0.value.divisions.isEmpty }
-        guard let (id, location) = own ?? serving.first else { return nil }
-        var party = Party(number: number, now: now)
-        party.trunks = location.trunks.filter { trunks[$0]?.enabled == true }
-        party.emergency = Party.Emergency(
-            user: user, location: id, isLocated: own != nil,
-            callerID: (own == nil ? self.number(of: user, isOutside: true) : nil) ?? location.callerId)
-        return party
     }
 }

@@ -1,0 +1,11 @@
+/// The numbers of each country's police, ambulance and fire services.
+enum EmergencyNumbers {
+    private static let common: Set = ["112", "911", "999"]
+    private static let byCountry = Dictionary(
+        uniqueKeysWithValues: table.split(separator: "\n").map { row in
+            (String(row.prefix(2)), Set(row.split(separator: " ").dropFirst().map(String.init)))
+        })
+
+    /// Returns the three most common numbers if the country is not known.
+    static func of(country: String?) -> Set<String> { country.flatMap { byCountry[$0] } ?? common }
+}
