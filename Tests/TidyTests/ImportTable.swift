@@ -240,8 +240,8 @@ enum ImportTable {
         "CallControl": Row(6, "Foundation Localization TandemSDK"),
         "Asterisk": Row(
             8,
-            "APIClient AppCore Foundation JSONDocuments NIOCore NIOHTTP1 NIOPosix NIOWebSocket PhoneAudio Primitives "
-                + "Synchronization TandemSDK"),
+            "APIClient AppCore Cryptography Foundation JSONDocuments NIOCore NIOHTTP1 NIOPosix NIOWebSocket PhoneAudio "
+                + "Primitives Synchronization TandemSDK"),
         "PhoneSetup": Row(
             12,
             feature

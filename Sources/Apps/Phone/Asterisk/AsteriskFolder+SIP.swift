@@ -1,15 +1,12 @@
 import AppCore
 import Foundation
-import NIOPosix
 
 /// The transports and the global options of SIP.
 extension AsteriskFolder {
-    /// The TLS transport that connects back to the proxy of an incoming call, to hang up or refresh the session.
-    ///
-    /// It checks no certificate. Carriers name an IP address there, which their certificates lack, and Asterisk cannot
-    /// check only the chain. The incoming connection had no certificate either.
-    package static let returnTransport = "tls-return"
     static let userAgent = "Tandem"
+
+    /// The authorities that the certificates of carriers must come from.
+    var authorityFile: String { settings.sip.authority ?? "/etc/ssl/certs/ca-certificates.crt" }
 
     /// A comment that changes with the certificate or its key. A reload of the endpoints makes Asterisk read both.
     package var certificateStamp: String {
@@ -35,7 +32,7 @@ extension AsteriskFolder {
             """
     }
 
-    private func directTransports() throws -> String {
+    private func directTransports() -> String {
         let sip = settings.sip
         var text = transport("udp", port: sip.port) + transport("tcp", port: sip.port)
         if let certificate = sip.certificate, let key = sip.key {
@@ -43,23 +40,17 @@ extension AsteriskFolder {
             let files = """
                 cert_file=\(certificate)
                 priv_key_file=\(key)
-                ca_list_file=\(sip.authority ?? "/etc/ssl/certs/ca-certificates.crt")
+                ca_list_file=\(authorityFile)
                 method=sslv23
 
                 """
             text += transport("tls", port: sip.tlsPort) + files + "verify_server=yes\nallow_wildcard_certs=yes\n"
-            text += transport("tls", named: Self.returnTransport, port: try unusedPort()) + files
-            // Its requests must name the main port as their contact.
-            text += "external_signaling_port=\(sip.tlsPort)\n"
-            if sip.publicAddress == nil, !["0.0.0.0", "::"].contains(sip.host) {
-                text += "external_signaling_address=\(sip.host)\n"
-            }
         }
         return text
     }
 
-    func sipConfiguration() throws -> String {
-        let text = settings.proxy == nil ? try directTransports() : proxiedTransport
+    func sipConfiguration() -> String {
+        let text = settings.proxy == nil ? directTransports() : proxiedTransport
         // With these timers a trunk that does not respond is given up after 8 seconds, not 32.
         return """
             [system]
@@ -82,22 +73,13 @@ extension AsteriskFolder {
             """
     }
 
-    private func transport(_ kind: String, named name: String? = nil, port: Int) -> String {
+    private func transport(_ kind: String, port: Int) -> String {
         let sip = settings.sip
         let host = ProxyRoute.host(sip.host)
         let behindNAT = sip.publicAddress.map {
             "external_signaling_address=\($0)\nexternal_media_address=\($0)\n"
                 + ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "127.0.0.0/8"].map { "local_net=\($0)\n" }.joined()
         }
-        return "[\(name ?? kind)]\ntype=transport\nprotocol=\(kind)\nbind=\(host):\(port)\n\(behindNAT ?? "")"
-    }
-
-    /// Each transport must listen, even if no peer connects to it. A running Asterisk keeps its earlier port.
-    private func unusedPort() throws -> Int {
-        let probe = try ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
-            .bind(host: settings.sip.host.contains(":") ? "::" : "0.0.0.0", port: 0).wait()
-        let port = probe.localAddress?.port ?? 0
-        try probe.close().wait()
-        return port
+        return "[\(kind)]\ntype=transport\nprotocol=\(kind)\nbind=\(host):\(port)\n\(behindNAT ?? "")"
     }
 }

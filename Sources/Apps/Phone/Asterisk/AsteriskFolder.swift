@@ -84,7 +84,7 @@ package struct AsteriskFolder: Sendable {
             }
             let password = read(.etc, "ari.secret").map { String(decoding: $0, as: UTF8.self) } ?? Signer.randomID()
             try write(password.utf8, to: .etc, "ari.secret")
-            for (name, text) in try files(password: password) {
+            for (name, text) in files(password: password) {
                 try write((text + "\n").utf8, to: .etc, name + ".conf")
             }
             try SecurityLog(self).prepare()
@@ -105,14 +105,14 @@ package struct AsteriskFolder: Sendable {
         }
     }
 
-    private func files(password: String) throws -> [(String, String)] {
+    private func files(password: String) -> [(String, String)] {
         let music = [Self.defaultMusic, Self.ringing].map { Self.musicClass($0, sound: path(.music, $0)) }
         let unused = "stasis ccss cel features udptl pjproject websocket_client chan_websocket manager"
         let loads: String = Self.modules.map { "load=\($0)\n" }.joined()
         let empty: [(String, String)] = unused.split(separator: " ").map { (String($0), "") }
         let variables = ([Self.responseVariable] + RTPStatistics.variables).joined(separator: ",")
         let configured: [(String, String)] = [
-            ("asterisk", directories), ("pjsip", try sipConfiguration()), ("extensions", dialPlan),
+            ("asterisk", directories), ("pjsip", sipConfiguration()), ("extensions", dialPlan),
             ("cdr", "[general]\nenable=no"),
             ("amd", Self.machineDetection), ("hep", "[general]\ncapture_address=127.0.0.1:\(settings.ariPort)"),
             ("modules", "[modules]\nautoload=no\n\(loads)"),

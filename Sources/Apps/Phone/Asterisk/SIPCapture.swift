@@ -12,7 +12,7 @@ package struct SIPCapture: Sendable {
 
     let source: SocketAddress
     let destination: SocketAddress
-    private let payload: ByteBuffer
+    let payload: ByteBuffer
 
     /// Returns nil for anything but a whole HEP datagram with addresses and a payload.
     package init?(_ datagram: ByteBuffer) {

@@ -46,7 +46,7 @@ package struct ProxyPlan: Sendable {
         if let name = trunk.digestEndpoint { entries["password/\(name)"] = trunk.password }
         for name in trunk.endpoints(id) {
             entries["permit/\(name)"] = trunk.permittedRanges(of: name).map { Self.ranges(among: $0) ?? Self.nowhere }
-            if trunk.verifiesCertificate(on: name, id: id) { entries["verifies/\(name)"] = "yes" }
+            entries["verifies/\(name)"] = trunk.certifiedName
         }
         guard trunk.registers else { return }
         let line = Self.line(of: trunk, id: id, key: key)

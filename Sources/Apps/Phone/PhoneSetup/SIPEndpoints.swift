@@ -54,20 +54,20 @@ package enum SIPEndpoints {
         let isOutgoing = name == trunk.outgoingEndpoint(id)
         let isDigest = name == trunk.digestEndpoint
         let identity = trunk.identityHeader ?? .assertedIdentity
-        let returnsUnverified = trunk.transport == .tls && !trunk.verifiesCertificate(on: name, id: id)
-        let transport = returnsUnverified ? AsteriskFolder.returnTransport : trunk.transport.rawValue
+        // Asterisk would end the call when it cannot send a refresh. The peer then refreshes the session itself.
+        let timers = route == nil && trunk.needsReturnPath(on: name, id: id) ? .off : trunk.sessionTimers ?? .automatic
         var options: Options = [
             ("aors", isOutgoing ? name : nil),
             ("identify_by", route != nil ? proxiedIdentifiers : isDigest ? "auth_username" : "ip"),
             ("auth", isDigest && route == nil ? name : nil), ("outbound_auth", login(id, trunk)),
-            ("outbound_proxy", proxy(trunk, route)), ("transport", route == nil ? transport : "udp"),
+            ("outbound_proxy", proxy(trunk, route)), ("transport", route == nil ? trunk.transport.rawValue : "udp"),
             ("from_user", trunk.fromUser == .username ? trunk.account?.user : nil),
             ("from_domain", trunk.effectiveFromDomain ?? route?.host),
             ("contact_user", trunk.registers ? trunk.account?.user : nil),
             ("send_pai", identity == .assertedIdentity ? "yes" : nil),
             ("send_rpid", identity == .remotePartyId ? "yes" : nil), ("trust_id_inbound", "yes"),
             ("user_eq_phone", trunk.marksPhoneNumbers == true ? "yes" : nil), ("use_ptime", "yes"),
-            ("dtmf_mode", (trunk.keys ?? .automatic).option), ("timers", (trunk.sessionTimers ?? .automatic).option),
+            ("dtmf_mode", (trunk.keys ?? .automatic).option), ("timers", timers.option),
         ]
         options += [("trust_id_outbound", "yes"), ("ignore_183_without_sdp", "yes")]
         // A carrier can play its ringing tone from one server, and the call from another.

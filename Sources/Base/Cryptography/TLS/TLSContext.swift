@@ -71,10 +71,15 @@ public final class TLSContext: @unchecked Sendable {
     }
 
     /// For an HTTPS client, which checks the server's host name or address and accepts TLS 1.2 and 1.3.
-    /// - Parameter authorityFile: the only authorities to trust; nil for those of the system.
-    public static func client(authorityFile: String?) throws(TLSError) -> TLSContext {
+    /// - Parameters:
+    ///   - authorityFile: the only authorities to trust; nil for those of the system.
+    ///   - own: the certificate for a server that asks for one.
+    public static func client(
+        authorityFile: String?, presenting own: (certificateFile: String, keyFile: String)? = nil
+    ) throws(TLSError) -> TLSContext {
         try make(.client, identity: nil) { context throws(TLSError) in
             try allowTLS12(in: context)
+            if let own { try present(own.certificateFile, own.keyFile, in: context) }
             if let authorityFile { return try trust(authorityFile, in: context) }
             guard SSL_CTX_set_default_verify_paths(context) == 1 else {
                 throw .configuration("the system's authorities: \(OpenSSLErrors.drainText())")

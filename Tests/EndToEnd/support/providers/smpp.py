@@ -42,7 +42,7 @@ class Smsc(Provider):
 
     def settings(self):
         login = {"host": "127.0.0.1", "port": self.port, "systemId": f"t{self.port}", "password": PASSWORD}
-        return {"number": self.number, "carrier": {"partsPerSecond": 1000}, **login}
+        return {"number": self.number, "tls": False, "carrier": {"partsPerSecond": 1000}, **login}
 
     def new_customer(self):
         return new_mobile()

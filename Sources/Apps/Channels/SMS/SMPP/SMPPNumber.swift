@@ -67,10 +67,11 @@ struct SMPPNumber: SMSAccount {
     static let info = KindInfo(
         channelPath: "smpp-numbers", title: "SMPP numbers", singular: "SMPP number",
         description: "Text messages over a direct connection to a carrier or aggregator.")
+    static let encryptionFlag: EncryptionFlag? = EncryptionFlag("tls")
     static let rules = numberRules([
         "host": FieldRule(.text(1...253), note: "The SMS centre. Numbers with the same account share a connection."),
         "port": FieldRule(.integer(1...65_535), standard: 2_775),
-        "tls": FieldRule(title: "Use TLS", note: "Without it, password and messages are unencrypted.", standard: false),
+        "tls": FieldRule(title: "Use TLS", note: "Without it, password and messages are unencrypted.", standard: true),
         "systemId": FieldRule(.text(1...64), title: "System ID"), "password": FieldRule(.text(1...64), isSecret: true),
         "paused": FieldRule(note: "Texts wait at the carrier, and replies in Tandem.", standard: false),
         "carrier": FieldRule(title: "Carrier options", standard: [:]),

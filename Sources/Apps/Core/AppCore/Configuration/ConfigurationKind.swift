@@ -15,6 +15,8 @@ package protocol ConfigurationKind: APIModel {
     static var byteLimit: Int { get }
     /// The path of a field that gets the organization's time zone if a document is saved without it; empty for none.
     static var timeZonePath: [String] { get }
+    /// The flag that turns on encryption, if the kind has one.
+    static var encryptionFlag: EncryptionFlag? { get }
     /// The rows that are deleted with a document and come back with it, each table after those that it refers to.
     static var parts: [KindPart] { get }
     /// A sentence about the things that a deleted document comes back without.
@@ -45,6 +47,7 @@ extension ConfigurationKind {
     package static var referringTexts: [ReferenceField] { [] }
     package static var byteLimit: Int { Call.jsonLimit }
     package static var timeZonePath: [String] { [] }
+    package static var encryptionFlag: EncryptionFlag? { nil }
     package static var parts: [KindPart] { [] }
     package static var lossOnDeletion: String? { nil }
     package var division: String? { nil }

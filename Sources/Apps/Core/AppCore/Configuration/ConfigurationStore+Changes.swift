@@ -6,7 +6,10 @@ extension ConfigurationStore {
     typealias Validated = (json: JSONValue, division: String?)
 
     func validated(_ given: JSONValue, id: String, by user: Principal) async throws -> Validated {
-        let body = try await withTimeZone(given, at: Kind.timeZonePath[...], id: id)
+        var body = try await withTimeZone(given, at: Kind.timeZonePath[...], id: id)
+        if let flag = Kind.encryptionFlag {
+            body = try await flag.completing(body) { try await storedDocument(id, in: services.database)?.document }
+        }
         let document = try Kind(json: body, schema: schema)
         try requireOwnership(of: document.division, by: user)
         let problems = try await Kind.problems(ofID: id) + document.problems(checkedWith: services)

@@ -8,7 +8,7 @@ extension ProxyScript {
         # Kamailio 5.6 checks only the chain, and shows a certificate only with a received message. So a connection
         # first carries a request that reveals nothing, and OpenSSL's program then compares the name.
 
-        # CONNECTION|ADDRESS:PORT, by the name and port that it is verified for.
+        # CONNECTION|ADDRESS:PORT, by the HOST:PORT|DOMAIN that it is verified for.
         modparam("htable", "htable", "verified=>size=6;autoexpire=86400")
         # The checks in progress by the same key, and under dropped/KEY the requests that have come meanwhile.
         modparam("htable", "htable", "verifying=>size=6;autoexpire=2")
@@ -17,17 +17,23 @@ extension ProxyScript {
         # repeats for 8 seconds.
         route[USE_VERIFIED_CONNECTION] {
         #!ifdef HAS_TLS
+            $var(domain) = $(var(way){param.value,domain});
+            $var(target_key) = $var(hop) + "|" + $var(domain);
             if ($(var(way){param.value,check}) == "yes") {
                 route(THROUGH_TLS_WORKER);
-                $avp(unverified) = $var(hop);
-                if (!is_ip("$rd")) $xavp(tls=>server_name) = $rd;
+                $avp(unverified) = $var(target_key);
+                if (!is_ip("$rd")) {
+                    $xavp(tls=>server_name) = $rd;
+                } else if ($var(domain) != "" && !is_ip("$var(domain)")) {
+                    $xavp(tls=>server_name) = $var(domain);
+                }
                 return;
             }
-            if ($sht(verified=>$var(hop)) != $null) {
-                $var(known) = $sht(verified=>$var(hop));
+            if ($sht(verified=>$var(target_key)) != $null) {
+                $var(known) = $sht(verified=>$var(target_key));
                 $var(connection) = $(var(known){s.select,0,|}{s.int});
                 if (tcp_conid_alive("$var(connection)")) {
-                    $avp(verified) = $var(hop);
+                    $avp(verified) = $var(target_key);
                     $var(hop) = $(var(known){s.select,1,|});
                     tcp_set_otcpid("$var(connection)");
                     tcp_set_otcpid_flag("1");
@@ -35,19 +41,21 @@ extension ProxyScript {
                     return;
                 }
             }
-            if ($sht(verifying=>$var(hop)) == $null) {
-                $sht(verifying=>$var(hop)) = 1;
-                $sht(verifying=>dropped/$var(hop)) = 1;
+            if ($sht(verifying=>$var(target_key)) == $null) {
+                $sht(verifying=>$var(target_key)) = 1;
+                $sht(verifying=>dropped/$var(target_key)) = 1;
                 $var(method) = "OPTIONS";
             } else {
                 # Asterisk's fourth attempt comes within a second. A peer that ignores OPTIONS still refuses a stray BYE.
-                if ($shtinc(verifying=>dropped/$var(hop)) != 4) exit;
+                if ($shtinc(verifying=>dropped/$var(target_key)) != 4) exit;
                 $var(method) = "BYE";
             }
             $var(target) = $var(hop);
             $var(receiver) = OWN_INNER;
             $var(headers) = "Route: <sip:" + OWN_INNER + ";lr;tandem=" + $sht(machines=>key)
-                + ";machine=" + $avp(machine) + ";peer=verified;over=tls;check=yes>\r\n";
+                + ";machine=" + $avp(machine) + ";peer=verified;over=tls;check=yes";
+            if ($var(domain) != "") $var(headers) = $var(headers) + ";domain=" + $var(domain);
+            $var(headers) = $var(headers) + ">\r\n";
             route(SEND_OWN);
         #!else
             if (!is_method("OPTIONS|ACK")) sl_send_reply("503", OWN_REASON);
@@ -104,22 +112,36 @@ extension ProxyScript {
 
         route[CHECK_CERTIFICATE] {
         #!ifdef HAS_TLS
-            $var(uri) = "sip:" + $avp(unverified);
+            if ($proto != "tls") return;
+            $var(uri) = "sip:" + $(avp(unverified){s.select,0,|});
             $var(name) = $(var(uri){uri.host}{s.unbracket});
-            # The name becomes part of a command, and can come from a peer's Record-Route.
-            if ($proto != "tls" || !($var(name) =~ "^[A-Za-z0-9:][A-Za-z0-9.:-]*$")) return;
             $var(file) = RUN_FOLDER + "peer-" + $pp + ".pem";
+            if (is_peer_verified() && file_write("$var(file)", "$tls_peer_raw_cert")) {
+                route(ACCEPT_NAME);
+                $var(name) = $(avp(unverified){s.select,1,|});
+                if ($var(is_accepted) == 0) route(ACCEPT_NAME);
+                if ($var(is_accepted) == 1) return;
+            }
+            xwarn("The certificate of $siz:$sp is not valid for $avp(unverified)\n");
+            # The carrier may get a new certificate.
+            tcp_close_connection();
+        #!endif
+            return;
+        }
+
+        # Records the connection as verified if the certificate in $var(file) has $var(name), and sets the flag.
+        route[ACCEPT_NAME] {
+            $var(is_accepted) = 0;
+        #!ifdef HAS_TLS
+            # The name becomes part of a command, and can come from a peer's Record-Route.
+            if (!($var(name) =~ "^[A-Za-z0-9:][A-Za-z0-9.:-]*$")) return;
             $var(option) = "-checkhost";
             if (is_ip("$var(name)")) $var(option) = "-checkip";
             $var(command) = "openssl x509 -noout -in '" + $var(file) + "' " + $var(option) + " " + $var(name)
                 + " | grep -q ' does match '";
-            if (is_peer_verified() && file_write("$var(file)", "$tls_peer_raw_cert") && exec_cmd("$var(command)")) {
-                $sht(verified=>$avp(unverified)) = "" + $conid + "|" + $siz + ":" + $sp;
-                return;
-            }
-            xwarn("The certificate of $siz:$sp is not valid for $var(name)\n");
-            # The carrier may get a new certificate.
-            tcp_close_connection();
+            if (!exec_cmd("$var(command)")) return;
+            $sht(verified=>$avp(unverified)) = "" + $conid + "|" + $siz + ":" + $sp;
+            $var(is_accepted) = 1;
         #!endif
             return;
         }

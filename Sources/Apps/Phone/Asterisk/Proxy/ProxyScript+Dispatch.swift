@@ -13,7 +13,9 @@ extension ProxyScript {
             $avp(endpoint) = $var(endpoint);
             $avp(way) = "peer=trunk";
             if ($sht(plan=>phone/$var(endpoint)) != $null) $avp(way) = "peer=phone;phone=" + $var(endpoint);
-            if ($proto == "tls" && $sht(plan=>verifies/$var(endpoint)) != $null) $avp(way) = "peer=verified";
+            if ($proto == "tls" && $sht(plan=>verifies/$var(endpoint)) != $null) {
+                $avp(way) = "peer=verified;domain=" + $sht(plan=>verifies/$var(endpoint));
+            }
             $avp(way) = $avp(way) + ";over=" + $proto + ";flow=" + $siz + ":" + $sp;
             route(FROM_PEER);
             # Asterisk finds an endpoint by this name without a search. It checks no password.

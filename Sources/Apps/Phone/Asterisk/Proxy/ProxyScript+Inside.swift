@@ -4,6 +4,7 @@ extension ProxyScript {
         #   tandem   the key that the voice machines share
         #   machine  the call's Asterisk
         #   peer     phone, trunk, or verified for a trunk whose certificate is checked
+        #   domain   the trunk's name, which a certificate can have in place of that in a dialog's route
         #   over     the peer's transport
         #   hop      a trunk's outbound proxy
         #   line     the mark of a trunk's registration
@@ -44,6 +45,10 @@ extension ProxyScript {
                 route(HOP_OF_URI);
             }
             if (is_method("INVITE")) $avp(way) = "peer=" + $var(peer) + ";over=" + $avp(over);
+            if (is_method("INVITE") && $var(peer) == "verified") {
+                $var(uri) = "sip:" + $var(hop);
+                $avp(way) = $avp(way) + ";domain=" + $(var(uri){uri.host}{s.unbracket});
+            }
             if (is_method("REGISTER")) route(REGISTER_TRUNK);
             # Asterisk waits for 8 seconds, which leaves time for two silent servers.
             if (!is_method("INVITE")) t_set_fr(0, 3500);

@@ -101,6 +101,7 @@ extension Exchange {
         await browsers.recover(try await ari.channels())
         await renewOwnership()
         let all = try await ari.channels()
+        followReturnPaths(of: all)
         let channels = Dictionary(all.map { ($0.id, $0.isUp) }) { first, _ in first }
         let bridges = try await ari.bridges()
         var known = Set(browsers.copies.keys)
@@ -152,6 +153,7 @@ extension Exchange {
         case .left(let channel), .destroyed(let channel, _, _):
             if case .left = event, await session(ofChannel: channel)?.isInDialPlan == true { return }
             vacate(channel)
+            returnPaths.withLock { $0.end(channel, now: Date()) }
             directory.withLock { _ = $0.arriving.remove(channel) }
             if Browsers.isBrowser(channel) { return await drop(browser: channel) }
         default: break
@@ -163,6 +165,7 @@ extension Exchange {
     private func receive(_ incoming: ARIChannel, _ arguments: [String]) {
         let channel = incoming.id
         directory.withLock { _ = $0.arriving.insert(channel) }
+        followReturnPath(of: incoming, in: plans.latest)
         Task {
             do { try await admit(incoming, arguments) } catch {
                 try? await ari.hangUp(channel, cause: (error as? Refusal ?? .congested).rawValue)

@@ -9,6 +9,7 @@ extension Exchange {
             do {
                 try await SIPCapture.follow(port: folder.settings.ariPort) { capture in
                     noteDialog(in: capture)
+                    noteReturnRequest(in: capture)
                     let test = testCalls.running
                     guard test != nil || capture.contains(" REGISTER\r\n"),
                         let packet = capture.packet(ofAsteriskAt: folder.settings.sip.host)

@@ -65,6 +65,7 @@ final class Exchange: Sendable {
     let registrations = Mutex(Registrations())
     let withdrawnLogins = Mutex(WithdrawnLogins())
     let dialogs = Mutex(SIPDialogs())
+    let returnPaths = Mutex(ReturnPaths())
     let testCalls = TestCalls()
     let endedChannels = CallQuality.EndedChannels()
     /// The endpoints of the last finished reload. During a reload, Asterisk lists a new one but still refuses its peer.

@@ -8,12 +8,13 @@ package struct DeskPhone: ConfigurationKind {
         path: "desk-phones", title: "Desk phones", singular: "desk phone",
         description: "SIP phones, which register with their id and password.", read: .readTelephony,
         write: .manageTelephony, isShared: false)
+    package static let encryptionFlag: EncryptionFlag? = SIPTransport.srtpFlag
     package static let rules = [
         "name": FieldRule(.text(1...200)),
         "user": FieldRule(
             .identifier, note: "The phone rings while this user's browser phone is off.", references: "users"),
         "password": FieldRule(.text(12...200), isSecret: true), "transport": FieldRule(standard: "tls"),
-        "srtp": FieldRule(title: "Encrypt audio (SRTP)", note: "Needs TLS.", standard: false),
+        "srtp": SIPTransport.srtpRule,
         "acceptsTransfers": FieldRule(
             title: "Allow the transfer key (SIP REFER)",
             note: "The outbound routes apply. Before Asterisk 22.11, a request with Refer-Sub: false crashes it.",

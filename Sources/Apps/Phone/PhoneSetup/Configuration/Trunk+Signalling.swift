@@ -65,9 +65,13 @@ extension Trunk {
         return addresses.filter { IPNetwork($0) != nil }
     }
 
-    /// A registered trunk's calls arrive on the connection that Tandem has opened and verified.
-    func verifiesCertificate(on endpoint: String, id: String) -> Bool {
-        transport == .tls && (endpoint == outgoingEndpoint(id) || registers || verifiesReturnPath == true)
+    /// The name that the certificates of the peer's servers must have; nil without TLS.
+    package var certifiedName: String? { transport == .tls ? proxyHost ?? host : nil }
+
+    /// Whether Asterisk alone may be unable to verify the server of an endpoint's calls; see ``ReturnPaths``.
+    /// A registered trunk's calls arrive on a connection that Asterisk has opened, and so has a name for.
+    package func needsReturnPath(on endpoint: String, id: String) -> Bool {
+        transport == .tls && !registers && endpoint != outgoingEndpoint(id)
     }
 
     /// - Parameter country: the organization's, whose numbers have a national form.

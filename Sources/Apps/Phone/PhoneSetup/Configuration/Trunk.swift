@@ -5,6 +5,10 @@ import PhoneNumbers
 
 package enum SIPTransport: String, Choice {
     case tls, tcp, udp
+
+    static let srtpRule = FieldRule(
+        title: "Encrypt audio (SRTP)", note: "Needs TLS, and is off without it.", standard: true)
+    static let srtpFlag = EncryptionFlag("srtp") { ($0["transport"]?.text ?? tls.rawValue) == tls.rawValue }
 }
 
 extension PhoneNumberFormat: Choice {}
@@ -48,6 +52,7 @@ package struct Trunk: ConfigurationKind {
     package static let info = KindInfo.telephony(
         "trunks", "Trunks", "trunk", "SIP connections to carriers and other phone systems.")
     package static let refusesDeletionInUse = true
+    package static let encryptionFlag: EncryptionFlag? = SIPTransport.srtpFlag
     package static let rules = [
         "name": FieldRule(.text(1...200)),
         "host": FieldRule(.text(1...253), note: "The peer's SIP domain, host name or IP address."),
@@ -58,10 +63,11 @@ package struct Trunk: ConfigurationKind {
             .text(1...259), title: "Outbound proxy",
             note: "A host, with a port if needed, that gets all requests in place of the peer's host."),
         "transport": FieldRule(note: "A TLS trunk refuses calls that arrive unencrypted.", standard: "tls"),
-        "srtp": FieldRule(title: "Encrypt audio (SRTP)", note: "Needs TLS.", standard: false),
-        "verifiesReturnPath": FieldRule(
-            title: "Check the certificate when hanging up an incoming call",
-            note: "For TLS. Many carriers then cannot be reached, because they give an IP address.", standard: false),
+        "srtp": SIPTransport.srtpRule,
+        "isPrivate": FieldRule(
+            title: "The connection is private",
+            note: "Such as a VPN or a leased line. Callers can then pay by card although the call is not encrypted.",
+            standard: false),
         "authentication": FieldRule(
             note: "How incoming calls prove their origin. A registered trunk also accepts its carrier's calls.",
             standard: "digest"),
@@ -132,7 +138,7 @@ package struct Trunk: ConfigurationKind {
     let proxy: String?
     package let transport: SIPTransport
     let srtp: Bool
-    let verifiesReturnPath: Bool?
+    package let isPrivate: Bool?
     let authentication: Authentication
     let username: String?
     let authUsername: String?
