@@ -14,7 +14,8 @@ private let now = Date(timeIntervalSince1970: 1_800_000_000)
 private func entry(due: String? = "25.00", _ fields: String = "") throws -> CardEntry {
     let json = try JSONParser.parse(Array(#"{\#(fields) "name": "Shop", "currency": "EUR"}"#.utf8))
     return CardEntry(
-        try PaymentApplication(json: json), due: due.flatMap { Money($0, currency: "EUR") }, language: .english,
+        try PaymentApplication(json: json), due: due.flatMap { Money($0, currency: "EUR", unit: .stripe("EUR")) },
+        language: .english,
         now: now)
 }
 
@@ -81,10 +82,11 @@ struct CardEntryTests {
 
     @Test(arguments: [
         ("12", "EUR", "12.00"), ("0.5", "EUR", "0.50"), ("12,34", "EUR", "12.34"), ("500.00", "JPY", "500"),
-        ("1,000", "EUR", nil), ("0", "EUR", nil), ("-1", "EUR", nil), ("1.5", "JPY", nil), ("1000000", "EUR", nil),
+        ("1,000", "EUR", nil), ("0", "EUR", nil), ("-1", "EUR", nil), ("1.5", "JPY", nil),
+        ("1000000", "IDR", "1000000.00"), ("1000000000000", "EUR", nil),
     ])
     func `an amount is exact or refused`(text: String, currency: String, expected: String?) {
-        #expect(Money(text, currency: currency)?.text == expected)
+        #expect(Money(text, currency: currency, unit: .stripe(currency))?.text == expected)
     }
 
     @Test(arguments: [
@@ -94,6 +96,8 @@ struct CardEntryTests {
     func `an amount is spoken in the caller's language`(
         text: String, currency: String, tag: String, said: String
     ) throws {
-        #expect(Money(text, currency: currency)?.spoken(in: try #require(LanguageTag(tag))) == said)
+        #expect(
+            Money(text, currency: currency, unit: .stripe(currency))?.spoken(in: try #require(LanguageTag(tag))) == said
+        )
     }
 }

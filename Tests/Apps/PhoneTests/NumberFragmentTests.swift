@@ -68,11 +68,11 @@ struct NumberFragmentTests {
         var amounts: [[NumberGrammar.Fragment]: String] = [:]
         for _ in 0..<150 {
             let code = try #require(["EUR", "GBP", "USD", "JPY", "KWD"].randomElement(using: &random))
-            let decimals = Money.isoDecimals(of: code)
+            let decimals = GatewayUnit.iso(code).decimals
             let whole = Int.random(
                 in: 1...[2, 200, 99_999, 999_999_999][Int.random(in: 0...3, using: &random)], using: &random)
             let fraction = String("\(Int.random(in: 1_000...1_999, using: &random))".suffix(decimals))
-            let money = try #require(Money("\(whole).\(fraction)", currency: code, decimals: decimals))
+            let money = try #require(Money("\(whole).\(fraction)", currency: code, unit: .iso(code)))
             let text = money.spoken(in: try #require(LanguageTag(tag)))
             let pieces = finder.pieces(of: text, withNumbers: false)
             guard pieces?.count == 1, case .value(let fragments) = pieces?.first else {

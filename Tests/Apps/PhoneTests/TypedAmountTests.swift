@@ -19,10 +19,10 @@ struct TypedAmountTests {
     ]
 
     @Test(arguments: read) func `an amount is read as people type it`(text: String, code: String, expected: String) {
-        #expect(Money(typed: text, currency: code, decimals: Money.isoDecimals(of: code))?.text == expected)
+        #expect(Money(typed: text, currency: code, unit: .iso(code))?.text == expected)
     }
 
     @Test(arguments: refused) func `a doubtful amount is refused`(text: String, code: String) {
-        #expect(Money(typed: text, currency: code, decimals: Money.isoDecimals(of: code)) == nil)
+        #expect(Money(typed: text, currency: code, unit: .iso(code)) == nil)
     }
 }

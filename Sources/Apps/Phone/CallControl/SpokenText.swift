@@ -119,6 +119,13 @@ extension SpokenText {
             "We could not confirm your payment. Please do not pay again until we have checked it.")
         package static let failed = CustomerText("Sorry, we could not take your payment.")
 
+        package static let paidForReference = CustomerText(
+            "This amount has already been paid for this reference in the last 24 hours.")
+        package static let paidWithCard = CustomerText(
+            "A card with the same last four digits has already paid this amount in the last 24 hours.")
+        package static let repeatQuestion = CustomerText("To pay it again, press 1. Otherwise press 2.")
+        package static let notRepeated = CustomerText("You have not been charged again.")
+
         package static func amountDue(_ amount: String) -> CustomerText {
             CustomerText("The amount due is {amount}.", ["amount": amount])
         }

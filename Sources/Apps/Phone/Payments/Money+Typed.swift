@@ -14,7 +14,7 @@ extension Money {
             if text.hasPrefix(name) { text.removeFirst(name.count) }
             if text.hasSuffix(name) { text.removeLast(name.count) }
         }
-        if let number = text.wholeMatch(of: /\s*([0-9]{1,9}\.[0-9]{4,20})\s*/) {
+        if let number = text.wholeMatch(of: /\s*([0-9]{1,12}\.[0-9]{4,20})\s*/) {
             return exact(String(number.1), decimals: decimals)
         }
         let hasArabicPoint = text.contains("٫")

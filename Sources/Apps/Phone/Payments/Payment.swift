@@ -32,6 +32,19 @@ package struct Payment: APIModel {
     /// Identifies the charge of the present card at the gateway, and is the same in each of its attempts.
     var chargeKey: String { "\(id)-\(declines)" }
 
+    /// Returns the id of a flow step's payment. It keeps ``chargeKey`` within the 30 characters that Checkout.com
+    /// allows for American Express.
+    static func id(forKey key: String) -> String { String(digest(of: [key]).prefix(24)) }
+
+    /// Returns the payment as it is while this card is charged.
+    func charging(_ entry: CardEntry) -> Payment {
+        var payment = self
+        payment.state = .charging
+        payment.amount = entry.amount?.text
+        payment.card = entry.values[.number].map { String($0.suffix(4)) }
+        return payment
+    }
+
     /// Whether the card was charged, or was at one time thought to be.
     var hasReachedGateway: Bool { [.paid, .charging, .unknown].contains(state) || settledAt != nil }
 

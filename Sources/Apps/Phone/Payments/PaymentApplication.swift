@@ -53,11 +53,18 @@ package struct PaymentApplication: ConfigurationKind {
 
     package var newValues: [String] { rest == nil ? [] : ["/rest"] }
 
-    private var decimals: Int? { rest.map { $0.decimals ?? Money.isoDecimals(of: currency) } }
+    var knownGateway: KnownGateway? { rest.flatMap { KnownGateway(url: url, charge: $0.charge) } }
 
-    func money(_ text: String) -> Money? { Money(text, currency: currency, decimals: decimals) }
+    private var unit: GatewayUnit {
+        guard let rest else { return .stripe(currency) }
+        let own = knownGateway?.unit(of: currency) ?? .iso(currency)
+        guard let decimals = rest.decimals, decimals != own.decimals || own.scale != 1 else { return own }
+        return GatewayUnit(decimals: decimals)
+    }
 
-    package func money(typed text: String) -> Money? { Money(typed: text, currency: currency, decimals: decimals) }
+    func money(_ text: String) -> Money? { Money(text, currency: currency, unit: unit) }
+
+    package func money(typed text: String) -> Money? { Money(typed: text, currency: currency, unit: unit) }
 
     static func isEncrypted(_ url: String) -> Bool {
         url.fits(pattern: #"https://.*|http://(127\.0\.0\.1|localhost|\[::1\])(:[0-9]*)?(/.*)?"#)
@@ -66,7 +73,8 @@ package struct PaymentApplication: ConfigurationKind {
     package func problems(checkedWith services: Services) throws -> [FieldProblem] {
         let hasSpaces = rest == nil && secretKey?.contains(" ") == true
         let checks: KeyValuePairs<String, String?> = [
-            "/url": services.outbound.policy.problem(ofURL: url) ?? (Self.isEncrypted(url) ? nil : "must use https"),
+            "/url": GatewayPreset.problem(ofPlaceholderIn: url) ?? services.outbound.policy.problem(ofURL: url)
+                ?? (Self.isEncrypted(url) ? nil : "must use https"),
             "/secretKey": hasSpaces || secretKey?.fits(pattern: "[!-~]([ -~]*[!-~])?") == false
                 ? "must be ASCII without spaces" : nil,
             "/currency": currency.fits(pattern: "[A-Z]{3}") ? nil : "must be three capitals, such as EUR",

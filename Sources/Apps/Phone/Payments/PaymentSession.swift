@@ -5,20 +5,11 @@ import Foundation
 import JSONDocuments
 import Localization
 
-/// The prompts and key input of a payment.
-package protocol Keypad: Sendable {
-    var language: LanguageTag { get }
-    /// Speaks the texts, and returns the keys; nil after silence.
-    func ask(_ question: CardEntry.Question) async throws -> String?
-    func say(_ message: SpokenMessage) async throws
-    /// Reports the field that the caller is at, or `charging`.
-    func show(stage: String) async
-}
-
 /// Takes one payment on a call.
 package struct PaymentSession: Sendable {
     package static let charging = Payment.State.charging.rawValue
     private static let repairWaitSeconds = 20
+    private static let repeatQuestionLimit = 3
 
     private let services: Services
     private let store: PaymentStore
@@ -44,7 +35,7 @@ package struct PaymentSession: Sendable {
     ) async throws -> FlowResult {
         try await store.abandonEntries(of: conversation)
         let all = try await store.payments(of: conversation)
-        let earlier = all.first { $0.id == key }
+        let earlier = all.first { $0.id == Payment.id(forKey: key) }
         if let earlier, earlier.state != .entering, earlier.state != .abandoned {
             try await keypad.say(Self.announcement(of: earlier))
             return Self.result(of: earlier)
@@ -60,11 +51,21 @@ package struct PaymentSession: Sendable {
         guard amount == nil || due != nil else {
             return .failure("The amount is not valid in \(application.currency).")
         }
-        var payment = Payment(
-            id: key, application: id, agent: agent, currency: application.currency, amount: due?.text,
+        if let exposure = try await keypad.exposure() { return .failure(exposure) }
+        let payment = Payment(
+            id: Payment.id(forKey: key), application: id, agent: agent, currency: application.currency,
+            amount: due?.text,
             reference: reference.map { String($0.prefix(200)) }, declines: earlier?.declines ?? 0,
             startedAt: services.now)
         try await save(payment)
+        return try await collect(payment, due: due, application, on: keypad)
+    }
+
+    /// Asks for cards and charges them, until the payment has a result.
+    private func collect(
+        _ started: Payment, due: Money?, _ application: PaymentApplication, on keypad: some Keypad
+    ) async throws -> FlowResult {
+        var payment = started
         var entry = CardEntry(application, due: due, language: keypad.language, now: services.now)
         var step = entry.opening
         var detail: String?
@@ -72,28 +73,77 @@ package struct PaymentSession: Sendable {
             switch step {
             case .ask(let question):
                 await keypad.show(stage: entry.field.rawValue)
-                do {
-                    step = entry.take(try await keypad.ask(question))
-                } catch {
-                    payment.state = .abandoned
-                    Task { [payment] in try await save(payment) }
-                    throw error
-                }
+                step = entry.take(try await abandoning(payment) { try await keypad.ask(question) })
             case .exhausted:
                 payment.state = .failed
                 detail = "The caller did not enter a valid \(entry.field.rawValue)."
                 try await save(payment)
             case .complete:
+                let next = payment.charging(entry)
+                let confirmed = try await abandoning(payment) {
+                    try await confirmRepetition(by: next, application, on: keypad)
+                }
+                guard let confirmed else {
+                    payment.state = .failed
+                    detail = EarlierCharges.repetition
+                    try await save(payment)
+                    continue
+                }
                 await keypad.show(stage: Self.charging)
                 try await keypad.say(SpokenMessage(SpokenText.Card.processing))
-                (payment, detail) = try await charge(entry, payment, application)
+                (payment, detail) = try await charge(entry, next, application, repeating: confirmed)
                 step = entry.restart()
             }
         }
-        try await keypad.say(Self.announcement(of: payment))
+        let isRepetition = detail == EarlierCharges.repetition
+        try await keypad.say(isRepetition ? SpokenMessage(SpokenText.Card.notRepeated) : Self.announcement(of: payment))
         var result = Self.result(of: payment)
         result.detail = detail ?? result.detail
         return result
+    }
+
+    /// Records the payment as abandoned if a question ends with an error, such as a hang-up.
+    private func abandoning<Answer>(_ payment: Payment, ask: () async throws -> Answer) async throws -> Answer {
+        do {
+            return try await ask()
+        } catch {
+            var abandoned = payment
+            abandoned.state = .abandoned
+            Task { [abandoned] in try await save(abandoned) }
+            throw error
+        }
+    }
+
+    /// Tells the caller if the same payment has been made, and asks whether to make it again.
+    /// - Returns: the ids of the payments that the charge may repeat; nil if there must be no charge.
+    private func confirmRepetition(
+        by payment: Payment, _ application: PaymentApplication, on keypad: some Keypad
+    ) async throws -> Set<String>? {
+        let earlier = try await earlierCharges(like: payment, application)
+        guard !earlier.paid.isEmpty else { return [] }
+        // A key that was meant for the last field must not count as consent.
+        await keypad.clearKeys()
+        let notice = SpokenMessage(
+            payment.reference == nil ? SpokenText.Card.paidWithCard : SpokenText.Card.paidForReference)
+        if application.hasUniqueReferences == true, earlier.isPaidWithSameCard {
+            try await keypad.say(notice)
+            return nil
+        }
+        let question = CardEntry.Question(
+            texts: [notice, SpokenMessage(SpokenText.Card.repeatQuestion)], maximumKeys: 1)
+        for _ in 0..<Self.repeatQuestionLimit {
+            let key = try await keypad.ask(question)
+            if key == "1" { return earlier.paid }
+            if key == "2" { break }
+        }
+        return nil
+    }
+
+    private func earlierCharges(
+        like payment: Payment, _ application: PaymentApplication
+    ) async throws -> EarlierCharges {
+        try await EarlierCharges(
+            like: payment, in: division, byReference: application.hasUniqueReferences == true, services)
     }
 
     private static func obstacle(after payments: [Payment], _ attributes: [String: String]) -> String? {
@@ -106,12 +156,12 @@ package struct PaymentSession: Sendable {
 
     /// A hang-up cancels the wait, but neither the charge nor its record.
     private func charge(
-        _ card: CardEntry, _ before: Payment, _ application: PaymentApplication
+        _ card: CardEntry, _ before: Payment, _ application: PaymentApplication, repeating confirmed: Set<String>
     ) async throws -> (Payment, String?) {
         let (results, continuation) = AsyncThrowingStream.makeStream(of: (Payment, String?).self)
         Task {
             do {
-                let (payment, detail) = try await chargeAndRecord(card, before, application)
+                let (payment, detail) = try await chargeAndRecord(card, before, application, repeating: confirmed)
                 guard case .terminated = continuation.yield((payment, detail)), payment.state == .paid else { return }
                 try await UnknownPayments(services: services).reportUnreceived(payment, in: division)
             } catch {
@@ -123,14 +173,11 @@ package struct PaymentSession: Sendable {
     }
 
     private func chargeAndRecord(
-        _ card: CardEntry, _ before: Payment, _ application: PaymentApplication
+        _ card: CardEntry, _ before: Payment, _ application: PaymentApplication, repeating confirmed: Set<String>
     ) async throws -> (Payment, String?) {
         var payment = before
         var detail: String?
-        payment.state = .charging
-        payment.amount = card.amount?.text
-        payment.card = card.values[.number].map { String($0.suffix(4)) }
-        switch try await outcome(of: card, payment, application) {
+        switch try await outcome(of: card, payment, application, repeating: confirmed) {
         case .paid(let id):
             payment.state = .paid
             payment.transaction = payment.storable(id, secrets: [.code, .expiry].compactMap { card.values[$0] })
@@ -160,7 +207,7 @@ package struct PaymentSession: Sendable {
 
     /// Records the charge before it is sent, in the database and in the cluster. Throws only if nothing was sent.
     private func outcome(
-        of card: CardEntry, _ payment: Payment, _ application: PaymentApplication
+        of card: CardEntry, _ payment: Payment, _ application: PaymentApplication, repeating confirmed: Set<String>
     ) async throws -> GatewayOutcome {
         guard try await waitForRepair(of: payment.application) else {
             return .failed(
@@ -169,8 +216,7 @@ package struct PaymentSession: Sendable {
         // Stored before the check, so that of two simultaneous charges at least one sees the other.
         try await store.save(payment, of: conversation, in: division, gateway: application.url)
         do {
-            let obstacle = try await UnknownPayments(services: services).obstacle(
-                to: payment, in: division, byReference: application.hasUniqueReferences == true)
+            let obstacle = try await earlierCharges(like: payment, application).obstacle(confirmed: confirmed)
             if let obstacle { return .failed(obstacle) }
             try await trace(payment, application)
         } catch {

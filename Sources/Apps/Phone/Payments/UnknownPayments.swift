@@ -23,9 +23,7 @@ struct UnknownPayments: Sendable {
     static let lostApplication = "unrecorded"
     private static let listLimit = 200
     /// An unknown outcome prevents the same payment for this long.
-    private static let blockingPeriod: TimeInterval = 30 * 86_400
-    /// With unique references, a successful payment prevents the same one for this long.
-    private static let duplicatePeriod: TimeInterval = 86_400
+    static let blockingPeriod: TimeInterval = 30 * 86_400
     /// Longer than any entry of cards.
     private static let entryTime: TimeInterval = 3_600
 
@@ -52,43 +50,6 @@ struct UnknownPayments: Sendable {
             return UnknownPayment(
                 payment: payment, key: payment.chargeKey, conversation: try row.optional("conversation"))
         }
-    }
-
-    /// Returns why a charge could repeat one from another call; nil if it cannot.
-    /// - Parameter byReference: a reference names one debt, so the card and amount do not matter.
-    func obstacle(to payment: Payment, in division: String, byReference: Bool) async throws -> String? {
-        let hasReference: SQL = """
-            \(byReference) AND (application = \(payment.application) AND reference = \(payment.reference)
-                OR \(payment.referenceDigest) = ANY(digests))
-            """
-        let unknown = try await services.database.query(
-            """
-            SELECT FROM payments
-            WHERE state = 'unknown' AND started_at > \(services.now - Self.blockingPeriod) AND (
-                \(sql: hasReference) OR \(payment.chargeDigest) = ANY(digests)
-                OR amount = \(payment.amount) AND coalesce(card = \(payment.card), reference IS NOT NULL) AND (
-                    application = \(payment.application)
-                        AND (reference = \(payment.reference) OR reference IS NULL AND \(payment.reference == nil)
-                            AND digests IS NULL)
-                    OR application = \(Self.lostApplication) AND division = \(division)))
-            LIMIT 1
-            """)
-        guard unknown.isEmpty else {
-            return "The same payment has an unknown outcome in an earlier call. Settle it first."
-        }
-        guard byReference else { return nil }
-        let recent = try await services.database.query(
-            """
-            SELECT state FROM payments
-            WHERE started_at > \(services.now - Self.duplicatePeriod) AND id <> \(payment.id) AND \(sql: hasReference)
-                AND (state = 'charging' OR state = 'paid' AND (
-                    amount = \(payment.amount) AND card = \(payment.card) OR \(payment.chargeDigest) = ANY(digests)))
-            LIMIT 1
-            """)
-        guard let state: String = try recent.first?.get("state") else { return nil }
-        return state == Payment.State.paid.rawValue
-            ? "The same payment has already been made with this card in the last 24 hours."
-            : "A payment with this reference is being charged in another call."
     }
 
     /// Records the outcome, and resolves the alert. Returns nil if the user sees no such unknown payment.

@@ -27,6 +27,8 @@ struct FlowLine: CallLine, Keypad {
     func followLanguage(in attributes: [String: String]) async { await session.followLanguage(in: attributes) }
     func finishSpeaking() async throws { try await line.finishSpeaking() }
     func listen(_ listening: Listening) async throws -> FlowInput { try await line.listen(listening) }
+    func clearKeys() async { await line.clearKeys() }
+    func exposure() async throws -> String? { try await CallerPrivacy.exposure(of: line.channel, in: session) }
     func show(stage: String) async { await session.show(secureStage: stage) }
 
     func pause(seconds: Double) async throws {

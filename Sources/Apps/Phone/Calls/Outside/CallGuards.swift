@@ -21,6 +21,8 @@ final class CallGuards: Sendable {
     private let refusals = Mutex<[String: Trouble]>([:])
     /// The latest call over a limit, by caller.
     private let excesses = Mutex<[String: Trouble]>([:])
+    /// The latest payment that was refused for lack of encryption, by trunk.
+    private let exposures = Mutex<[String: Trouble]>([:])
 
     /// - Parameter refusal: nil for a call that the carrier has put through.
     func note(_ refusal: CarrierRefusal?, on trunk: String, now: Date) {
@@ -33,6 +35,10 @@ final class CallGuards: Sendable {
         excesses.withLock { $0[caller] = Trouble(text: text, time: now) }
     }
 
+    func noteRefusedPayment(on trunk: String, now: Date) {
+        exposures.withLock { $0[trunk] = Trouble(text: CallerPrivacy.remedy, time: now) }
+    }
+
     func alerts(in plan: DialPlan, now: Date) -> [Alert] {
         func recent(_ all: inout [String: Trouble]) -> [String: Trouble] {
             all = all.filter { now < $0.value.time + Self.alertSeconds }
@@ -40,14 +46,22 @@ final class CallGuards: Sendable {
         }
         let audience = Alert.Audience.permission(.readTelephony, division: nil)
         let failing = refusals.withLock { recent(&$0) }.filter { $0.value.count >= Self.refusalLimit }
-        return failing.compactMap { id, trouble in
-            plan.trunks[id].map {
-                Alert(
-                    key: "voice/refusals/\(id)", severity: .critical, title: "Calls on the trunk \($0.name) fail",
-                    detail: "The last \(Self.refusalLimit) calls have failed. \(trouble.text)",
-                    link: "/admin/trunks/\(id)", audience: audience)
-            }
+        let exposed: [Alert] = exposures.withLock { recent(&$0) }.compactMap { id, trouble in
+            guard let trunk = plan.trunks[id], trunk.isPrivate != true else { return nil }
+            return Alert(
+                key: "voice/unencrypted/\(id)", severity: .critical,
+                title: "Card payments on the trunk \(trunk.name) are refused",
+                detail: "A call was not encrypted. \(trouble.text)", link: "/admin/trunks/\(id)", audience: audience)
         }
+        return exposed
+            + failing.compactMap { id, trouble in
+                plan.trunks[id].map {
+                    Alert(
+                        key: "voice/refusals/\(id)", severity: .critical, title: "Calls on the trunk \($0.name) fail",
+                        detail: "The last \(Self.refusalLimit) calls have failed. \(trouble.text)",
+                        link: "/admin/trunks/\(id)", audience: audience)
+                }
+            }
             + excesses.withLock { recent(&$0) }.map { caller, trouble in
                 Alert(
                     key: "voice/limits/\(caller)", severity: .critical,

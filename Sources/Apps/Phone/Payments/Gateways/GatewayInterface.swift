@@ -16,7 +16,9 @@ package struct GatewayInterface: APIModel {
         "scope": FieldRule(.text(1...2_000)),
         "clientAuthentication": FieldRule(
             .choice(["body", "basic", "json"]), note: "How the token request carries the client secret. Default: body."),
-        "decimals": FieldRule(.integer(0...3), note: "Of the currency at this gateway. Default: those of ISO 4217."),
+        "decimals": FieldRule(
+            .integer(0...3),
+            note: "Of the currency at this gateway. Default: Adyen's or Checkout.com's own, or else those of ISO 4217."),
         "isIdempotent": FieldRule(
             title: "The gateway charges only once for each input.key",
             note: "Only then is a charge sent again after a timeout.", standard: false),
@@ -69,9 +71,9 @@ package struct GatewayInterface: APIModel {
         add(
             "/charge/body", "must send input.amount or input.minorAmount",
             if: sent.isDisjoint(with: ["amount", "minorAmount"]))
-        add(
-            "/charge/body", "still has a placeholder that starts with \(GatewayPreset.placeholder)",
-            if: charge.body?.contains(GatewayPreset.placeholder) == true)
+        if let detail = charge.body.flatMap(GatewayPreset.problem(ofPlaceholderIn:)) {
+            found.append(FieldProblem("/rest/charge/body", detail))
+        }
         add("/isIdempotent", "needs a charge that sends input.key", if: isIdempotent && !sent.contains("key"))
         add(
             "/lookUp/path", "must find the payment by input.key, which the charge must send too",

@@ -15,11 +15,13 @@ struct GatewayPreset: APIModel {
         ) { _, _ in ItemList([checkout, adyen]) }
     }
 
-    /// Administrators must replace this part of a preset's body.
-    static let placeholder = "YOUR_"
+    /// Returns a problem if a preset's URL or body still has a part that administrators must replace.
+    static func problem(ofPlaceholderIn text: String) -> String? {
+        text.contains("YOUR_") ? "still has a placeholder that starts with YOUR_" : nil
+    }
 
     private static let checkout = GatewayPreset(
-        id: "checkout", name: "Checkout.com", url: "https://api.sandbox.checkout.com",
+        id: "checkout", name: "Checkout.com", url: "https://YOUR_PREFIX.api.sandbox.checkout.com",
         rest: interface(
             header: nil,
             charge: GatewayRequest(
@@ -51,6 +53,7 @@ struct GatewayPreset: APIModel {
         steps: [
             "Ask Checkout.com to allow full card details and MOTO payments for your account.",
             "Enter a secret key that may request and read payments.",
+            "Replace YOUR_PREFIX in the URL with the first eight characters of your client ID, after cli_.",
             "Replace YOUR_PROCESSING_CHANNEL in the charge's body.",
             "The URL is that of the sandbox. After a test, enter your account's live URL and key.",
         ])
@@ -86,7 +89,6 @@ struct GatewayPreset: APIModel {
             "Ask Adyen to allow raw card data and MOTO payments, and set payments to be captured automatically.",
             "Enter an API key as the secret key.",
             "Replace YOUR_MERCHANT_ACCOUNT and YOUR_WEBSITE in the charge's body.",
-            "Compare the currency's decimals with Adyen's list, which differs from ISO 4217 for a few.",
             "The URL is that of the test system. After a test, enter your account's live URL and key.",
         ])
 

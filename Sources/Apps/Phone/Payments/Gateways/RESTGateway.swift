@@ -61,7 +61,7 @@ struct RESTGateway: Gateway {
     private func inputs(of payment: Payment, card: [String: String?] = [:]) -> JSONValue {
         let texts: [String: String?] = [
             "key": payment.chargeKey, "amount": payment.amount, "currency": payment.currency,
-            "reference": payment.reference,
+            "reference": payment.reference.map { application.knownGateway?.fitting(reference: $0) ?? $0 },
         ]
         let amount = payment.amount.flatMap(application.money(_:))
         return JSONValue.object(of: texts.merging(card) { $1 })

@@ -43,7 +43,8 @@ extension StripeGateway {
         guard let key = metadata("payment"), let parts = key.wholeMatch(of: /(.+)-([0-9]{1,2})/),
             let declines = Int(parts.2), let currency = intent["currency"]?.text?.uppercased(),
             metadata("application").map({ $0 == id }) ?? (currency == application.currency),
-            let amount = intent["amount"]?.integer.flatMap({ Money(minor: Int($0), currency: currency) }),
+            let minor = intent["amount"]?.integer,
+            let amount = Money(minor: Int(minor), currency: currency, unit: .stripe(currency)),
             let created = intent["created"]?.integer
         else { return nil }
         var payment = Payment(
