@@ -136,7 +136,8 @@ class Recorder(contextlib.ExitStack):
         ending, self.state["unstoredCall"] = self.call("Bob")
         _, self.state["liveCall"] = self.call("Cleo")
         until(lambda: all(file.stat().st_size for file in directory.glob("voice/spool/*/*.ulaw")), "audio on disk")
-        postgres_client(stack, "pg_dump", "-f", str(directory / "applications.sql"))
+        dump = postgres_client(stack, "pg_dump").replace(str(directory), "/var/lib/tandem")
+        (directory / "applications.sql").write_text(dump)
         [server] = [child for child in stack.process("apps").children() if child.name() == "postgres"]
         with contextlib.ExitStack() as outage:
             with frozen(server):

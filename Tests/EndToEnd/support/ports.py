@@ -15,8 +15,8 @@ from support.waiting import until
 # Each size has its own pool, because scattered single ports would soon leave no gap for a wide block.
 _SINGLE_PORTS, _SMALL_GROUPS, _WIDE_BLOCKS = range(20000, 24500), range(24500, 27500), range(27500, 30000)
 _LARGEST_SMALL_GROUP = 20
-# The stored installation in Tests/Released/5f47f1c names these.
-_FIXED_PORTS = {28021, *range(29000, 29027)}
+# The stored installations in Tests/Released name these.
+_FIXED_PORTS = {24011, *range(24940, 24951), *range(24990, 24997), 28021, *range(29000, 29027)}
 # A worker can keep them for a whole module, because it takes them again at once after each test.
 FIXED_PORT_SECONDS = 1200
 

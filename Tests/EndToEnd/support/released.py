@@ -192,8 +192,10 @@ class ReleaseStack(FixedPortStack):
 
     def changed_answers(self, file: str = "answers.json", skipped: Collection[str] = ()) -> list[str]:
         answers = json.loads((self.release / file).read_text())
+        # Some responses depend on the user, such as a personal workspace.
+        admin = self.api("admin", subject="admin")
         return [
             line
             for path in sorted(answers.keys() - skipped)
-            for line in differences(answers[path], response_to(self.admin, path), {"asOf"}, path, lists_grow=True)
+            for line in differences(answers[path], response_to(admin, path), {"asOf"}, path, lists_grow=True)
         ]

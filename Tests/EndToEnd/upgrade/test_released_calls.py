@@ -1,4 +1,4 @@
-"""The calls, social posts, SMPP, single sign-on and roll-ups that release 5f47f1c stored, in today's programs."""
+"""The calls, social posts, SMPP, single sign-on and roll-ups that each release stored, in today's programs."""
 
 import json
 import time
@@ -25,20 +25,22 @@ from support.telephony.tones import Tone
 from support.users import User
 from support.waiting import until, until_equal
 
-RELEASE = RELEASES / "5f47f1c-calls"
-STATE = json.loads((RELEASE / "state.json").read_text())
+
+@pytest.fixture(params=["5f47f1c", "f35ec9e"])
+def release(request):
+    return RELEASES / f"{request.param}-calls"
 
 
 def assert_reports_match_their_roll_ups(stack):
     wait_for_roll_ups(stack)
     assert int(postgres_client(stack, "psql", "-Atc", "SELECT count(*) FROM report_queue_quarters")) >= 3
-    for report in STATE["reports"]:
+    for report in stack.state["reports"]:
         assert differences(report["result"], stack.admin.post("/reports/query", report["query"]), {"asOf"}) == []
         assert stack.admin.post("/reports/roll-ups/check", report["query"])["matches"]
 
 
 def assert_the_provider_signs_in_the_same_user(stack):
-    stored = STATE["signOn"]
+    stored = stack.state["signOn"]
     now = int(time.time()) + stack.clock_offset
     with IdentityProvider(reserve_fixed_port(stored["port"])) as provider:
         # With another address, only the stored link leads to the user.
@@ -49,7 +51,7 @@ def assert_the_provider_signs_in_the_same_user(stack):
 
 
 def assert_the_long_text_is_completed_and_answered(centre, smsc):
-    stored = STATE["sms"]
+    stored = centre.stack.state["sms"]
     smsc.number = stored["number"]
     parts = smsc.segments(stored["text"])
     # A backup has no parts of incomplete messages.
@@ -62,7 +64,7 @@ def assert_the_long_text_is_completed_and_answered(centre, smsc):
 
 
 def assert_the_post_is_answered_and_polling_continues(centre, network):
-    stored = STATE["social"]
+    stored = centre.stack.state["social"]
     listening = Listening(centre)
     assert differences(stored["listed"], listening.posts(), set()) == []
     agent = ChannelAgent(centre, stored["queue"], name="Eve")
@@ -77,7 +79,7 @@ def assert_the_post_is_answered_and_polling_continues(centre, network):
 
 def assert_the_calls_continue(stack):
     """A stand-in presents the channels and bridges that Asterisk had."""
-    live = STATE["liveCall"]
+    live = stack.state["liveCall"]
     path = f"/conversations/{live['conversation']}"
     asterisk = json.loads((stack.directory / "asterisk.json").read_text())
     with ScriptedAri(stack.directory / "voice") as ari:
@@ -95,7 +97,7 @@ def assert_the_calls_continue(stack):
             ari.hang_up(caller)
             until_equal(lambda: (ari.channels, stack.admin.get(path).get("endReason")), ({}, "completed"))
 
-            for stored in live, STATE["unstoredCall"]:
+            for stored in live, stack.state["unstoredCall"]:
                 assert recordings(stack.admin, stored["conversation"], 1)[0].tones() == [{Tone.CALLER}, {Tone.AGENT}]
             until_equal(
                 lambda: [each["result"] for each in stack.admin.get("/call-details")["items"]], ["answered"] * 3
@@ -104,23 +106,24 @@ def assert_the_calls_continue(stack):
 
 
 @pytest.fixture
-def providers():
+def providers(release):
     """They start before the installation, whose accounts would otherwise back off."""
+    state = json.loads((release / "state.json").read_text())
     no_centre = SimpleNamespace(id=str, url="")
     with (
-        Smsc(no_centre, fixed_port=reserve_fixed_port(STATE["sms"]["port"])) as smsc,
-        Mastodon(no_centre, fixed_port=reserve_fixed_port(STATE["social"]["port"])) as network,
+        Smsc(no_centre, fixed_port=reserve_fixed_port(state["sms"]["port"])) as smsc,
+        Mastodon(no_centre, fixed_port=reserve_fixed_port(state["social"]["port"])) as network,
     ):
-        network.posts = {network.new_id(post["author"]): Post(**post) for post in STATE["social"]["posts"]}
-        network.accounts.add(STATE["social"]["customer"])
+        network.posts = {network.new_id(post["author"]): Post(**post) for post in state["social"]["posts"]}
+        network.accounts.add(state["social"]["customer"])
         yield smsc, network
 
 
 @pytest.mark.parametrize("restored", [False, True], ids=["upgraded", "restored"])
-def test_the_installation_gives_its_answers_and_its_channels_continue(providers, restored):
+def test_the_installation_gives_its_answers_and_its_channels_continue(release, providers, restored):
     smsc, network = providers
-    with ReleaseStack(RELEASE, restored) as stack, Centre(stack, stack.url) as centre:
-        centre.division = STATE["division"]
+    with ReleaseStack(release, restored) as stack, Centre(stack, stack.url) as centre:
+        centre.division = stack.state["division"]
 
         until_equal(stack.changed_answers, [])
         assert_reports_match_their_roll_ups(stack)

@@ -1,9 +1,8 @@
-"""The installation and the backup of release 5f47f1c in today's programs. Its README describes the stored work."""
+"""Erasure, retention and low version floors in the installation and the backup of release 5f47f1c."""
 
 import contextlib
 import json
 import time
-import uuid
 
 import pytest
 
@@ -14,19 +13,16 @@ from support.channels import ChannelAgent
 from support.customers import new_number
 from support.erasure import wait_for_erasure
 from support.feed import refusing, sql, stalled, wait_for_consumers
-from support.flow_authors import mistakes_of_type
 from support.flow_runs import CONCEALED, PLEASE_REPEAT, publish_flow, step
 from support.late_input import LateMessage
 from support.outbound import Outbound
-from support.providers.mail import Mail
 from support.providers.open_messaging import OpenMessaging
 from support.providers.smpp import Smsc
 from support.providers.whatsapp import WhatsApp
 from support.released import RELEASES, ReleaseStack, absent_providers
+from support.released_work import assert_the_mail_is_answered
 from support.report_api import report, wait_for_roll_ups
 from support.retention import count, kinds, preview, run_job
-from support.users import User
-from support.visitor import message
 from support.waiting import until, until_equal
 
 RELEASE = RELEASES / "5f47f1c"
@@ -37,71 +33,6 @@ STATE = json.loads((RELEASE / "state.json").read_text())
 def providers(fixed_ports):
     with absent_providers(RELEASE):
         yield
-
-
-def on_queue(centre, name):
-    agent = User(centre.url, name, name, password=STATE["password"])
-    centre.connect(agent)
-    agent.go_on_queue()
-    return agent
-
-
-def assert_the_flow_continues(centre):
-    flow = STATE["flow"]
-    if centre.stack.is_restored:
-        centre.wait_for_state(flow["conversation"], "waiting")
-        runs = f"/flow-runs?conversation={flow['conversation']}"
-        until(lambda: centre.admin.get(runs)["items"][0]["state"] != "running", "the run to end")
-    else:
-        visitor = Api(centre.url, flow["visitor"], flow["origin"])
-        visitor.post("/widget/messages", message(flow["answer"]))
-        until(lambda: flow["says"] in [each["text"] for each in visitor.get("/widget/messages")["items"]], flow["says"])
-
-
-def assert_the_mail_is_answered(centre):
-    stored = STATE["mail"]
-    path = f"/conversations/{stored['conversation']}"
-    with Mail(centre, fixed_port=STATE["smtpPort"]) as mail:
-        mail.address = stored["mailbox"]
-        mail.password = stored["smtpPassword"]
-        agent = on_queue(centre, stored["agent"])
-        assert centre.accept(agent) == stored["conversation"]
-        agent.api.post(f"{path}/replies", {"clientId": uuid.uuid4().hex, "text": "It ships today."})
-        [reply] = mail.expect(1)
-        assert (reply.sent.to, reply["In-Reply-To"]) == (stored["customer"], stored["messageId"])
-        assert reply.sent.text.startswith("It ships today.")
-
-        mail.send(stored["customer"], "Thank you", answering=reply)
-        until_equal(lambda: centre.transcript(stored["conversation"])[-1], ("customer", "Thank you"))
-        until_equal(lambda: agent.api.get(f"{path}/messages")["items"][1]["delivery"]["state"], "sent")
-        assert len(mail.outbox) == 1
-
-
-def assert_the_work_item_and_team_chat_reach_their_agent(centre):
-    agent = on_queue(centre, STATE["workItem"]["agent"])
-    assert centre.accept(agent) == STATE["workItem"]["id"]
-    assert STATE["teamChat"]["text"] in [each["text"] for each in agent.api.get(STATE["teamChat"]["path"])["items"]]
-
-
-@pytest.mark.parametrize("restored", [False, True], ids=["upgraded", "restored"])
-def test_the_installation_gives_its_answers_and_its_waiting_work_continues(restored):
-    skipped = STATE["changedByRestore"] if restored else []
-    with ReleaseStack(RELEASE, restored) as stack, Centre(stack, STATE["flow"]["origin"]) as centre:
-        until_equal(lambda: stack.changed_answers("answers-at-clock.json", skipped), [])
-        until_equal(lambda: stack.changed_answers(skipped=skipped), [])
-        assert [path for path in skipped if not stack.admin.request("GET", path).is_success] == []
-
-        assert mistakes_of_type(stack.admin) == []
-        assert_the_flow_continues(centre)
-        assert_the_mail_is_answered(centre)
-        assert_the_work_item_and_team_chat_reach_their_agent(centre)
-        refused(stack.admin.request("GET", STATE["erased"]), 404)
-
-
-def test_the_installation_gives_its_answers_three_years_later():
-    with ReleaseStack(RELEASE, days_later=3 * 365) as stack:
-        until_equal(stack.changed_answers, [])
-        refused(stack.admin.request("GET", STATE["erased"]), 404)
 
 
 def numbers_on(stack, contact_list):
@@ -140,7 +71,7 @@ def test_at_floor_2_a_message_that_is_routed_during_an_erasure_is_erased_once_th
         late.end()
         log, admin = centre.stack.directory / "apps.log", centre.stack.admin
         until(lambda: "an erasure waits for version floor 3" in log.read_text(), "the erasure to wait")
-        until_equal(lambda: admin.get("/cluster/version-floor")["highestPossible"], 3)
+        until_equal(lambda: admin.get("/cluster/version-floor")["highestPossible"], 4)
         admin.post("/cluster/version-floor", {"floor": 3})
 
         late.expect_erased("awaitingBackup")
@@ -362,7 +293,7 @@ def test_a_period_in_the_nodes_file_waits_for_the_protections():
         until(lambda: "has sent its protections" in log.read_text(), "retention to wait")
         before = ended()
         assert before > PROTECTED.keys()
-        until_equal(lambda: stack.admin.get("/cluster/version-floor")["highestPossible"], 3)
+        until_equal(lambda: stack.admin.get("/cluster/version-floor")["highestPossible"], 4)
 
         stack.admin.post("/cluster/version-floor", {"floor": 3})
 

@@ -1,4 +1,4 @@
-"""Every route, parameter, field, flag and SDK declaration of each release is still offered."""
+"""Every route, parameter, field, flag and SDK declaration of each release is still offered, or in the changelog."""
 
 import json
 import lzma
@@ -8,6 +8,7 @@ import subprocess
 import pytest
 
 from support.api import Api
+from support.changelog import Changelog
 from support.processes import program
 from support.released import RELEASES
 from support.sdk_surface import broken_declarations, declarations, sdk_surface
@@ -66,16 +67,43 @@ def interface(document):
     return requests, responses
 
 
-@pytest.mark.parametrize(("release", "has_applications"), [("d226b56", False), ("5f47f1c", True)])
+def unannounced(facts, requests, changelog):
+    """Leaves out the lost facts whose route, field or value the changelog names."""
+
+    def is_announced(fact):
+        method, path, *place = fact.split(" ", 2)
+        route = f"{method} {path.removeprefix('/api/v1')}"
+        if f"{method} {path}" not in requests:
+            return changelog.names_route(route)
+        names = re.findall(r"(?:\.|query |header | may be | requires )([\w-]+)", "".join(place))
+        return any(changelog.names_field(route, name) for name in names)
+
+    return sorted(fact for fact in facts if not is_announced(fact))
+
+
+def test_a_removal_counts_as_announced_only_beside_its_route():
+    changelog = Changelog("- `PUT /trunks/{id}` has no `old`.\n- `DELETE /lines/{id}` is gone, and so is `other`.\n")
+    requests = {"GET /api/v1/trunks", "GET /api/v1/trunks-log"}
+    announced = ["GET /api/v1/trunks 200 application/json .items[].old is boolean", "DELETE /api/v1/lines/{id} 204"]
+    others = [
+        "GET /api/v1/lines/{id}",
+        "GET /api/v1/trunks 200 application/json .items[].other",
+        "GET /api/v1/trunks-log 200 application/json .old",
+    ]
+    assert unannounced(announced + others, requests, changelog) == others
+
+
+@pytest.mark.parametrize(("release", "has_applications"), [("d226b56", False), ("5f47f1c", True), ("f35ec9e", True)])
 def test_the_api_has_only_grown(stack, release, has_applications):
     document = json.loads(lzma.decompress((RELEASES / release / "openapi.json.xz").read_bytes()))
     old_requests, old_responses = interface(document)
     requests, responses = interface(Api(stack.url if has_applications else stack.node_urls["n1"]).get("/openapi.json"))
     assert "POST /api/v1/cluster/version-floor application/json .floor is integer" in old_requests
-    assert sorted(fact for fact in old_responses - responses if not fact.endswith(UNTYPED)) == []
+    lost = [fact for fact in old_responses - responses if not fact.endswith(UNTYPED)]
     # A request field that now takes any type still takes its old one.
     removed = [fact for fact in old_requests - requests if fact.split(" is ")[0] + UNTYPED not in requests]
-    assert sorted(fact for fact in removed if " requires " not in fact) == []
+    lost += [fact for fact in removed if " requires " not in fact]
+    assert unannounced(lost, requests, Changelog()) == []
     newly_required = [fact for fact in requests - old_requests if fact.split(" requires ")[0] in old_requests]
     assert newly_required == []
 
@@ -87,7 +115,9 @@ def test_every_subcommand_keeps_its_flags(name):
         flags = [flag for release in releases for flag in release.get(subcommand, [])]
         text = subprocess.check_output([program(name), *subcommand.split(), "--help"], text=True)
         assert f"USAGE: {name} {subcommand}" in text
-        assert set(flags) <= set(re.findall(r"--[a-z][a-z0-9-]*", text)), subcommand
+        lost = set(flags) - set(re.findall(r"--[a-z][a-z0-9-]*", text))
+        command = f"{name} {subcommand}".strip()
+        assert [flag for flag in lost if not Changelog().names_flag(command, flag)] == [], command
 
 
 def test_the_sdk_keeps_its_public_declarations():
