@@ -14,8 +14,8 @@ public struct OrganizationSettings: Sendable, Equatable, WireValue {  // wire: s
     /// Replaces the nodes' data.journeyDays. 36500 is for ever. A PUT without it keeps it.
     // api: .integer(1...36_500)
     public var journeyDays: UInt16?  // wire: since=25 as=UInt64
-    /// Whether card numbers and security codes are masked before they are stored. By default only new installations
-    /// mask them. A PUT without it keeps it.
+    /// Whether card numbers and security codes are masked before they are stored. By default they are. A PUT
+    /// without it keeps it.
     // api: .choice
     public var cardNumbers: CardNumberHandling?  // wire: since=25
 

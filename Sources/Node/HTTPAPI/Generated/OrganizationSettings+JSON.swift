@@ -18,7 +18,7 @@ extension OrganizationSettings {
         mapping.add("journeyDays", \.journeyDays, .optional(.integer(1...36_500)),
             description: "Replaces the nodes' data.journeyDays. 36500 is for ever. A PUT without it keeps it.")
         mapping.add("cardNumbers", \.cardNumbers, .optional(.choice),
-            description: "Whether card numbers and security codes are masked before they are stored. By default only new installations mask them. A PUT without it keeps it.")
+            description: "Whether card numbers and security codes are masked before they are stored. By default they are. A PUT without it keeps it.")
         return mapping
     }()
 }

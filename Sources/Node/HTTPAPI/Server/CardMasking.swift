@@ -18,11 +18,11 @@ enum CardMasking {
         roles: .configurationReaders,
         answers: [
             .init(
-                status: 200, note: "The organization's cardNumbers, or the installation's default.",
+                status: 200, note: "True unless the organization's cardNumbers is keep.",
                 schema: .object("CardMasking", [.required("enabled", .flag)]))
         ],
         handler: { _, services in
-            APIAnswer(200, ["enabled": .flag(mask(by: try await services.centre(), services).isEnabled)])
+            APIAnswer(200, ["enabled": .flag(mask(by: try await services.centre()).isEnabled)])
         })
 
     /// Wraps the route if it can store free text, and otherwise returns it unchanged.
@@ -42,19 +42,18 @@ enum CardMasking {
     static func masked(_ request: APIRequest, _ services: APIServices) async throws -> APIRequest {
         guard request.body.members?.isEmpty == false else { return request }
         var request = request
-        request.body = mask(by: try await services.rules(), services).request(request.body)
+        request.body = mask(by: try await services.rules()).request(request.body)
         return request
     }
 
-    private static func mask(by centre: CentreState, _ services: APIServices) -> CardMask {
-        let choice = centre.organization.document.cardNumbers
-        return CardMask(isEnabled: choice.map { $0 == .mask } ?? services.node.map.isFoundedAtV25)
+    private static func mask(by centre: CentreState) -> CardMask {
+        CardMask(isEnabled: centre.organization.document.cardNumbers != .keep)
     }
 
     /// A code can be in the message before or after its card, and a number can be split over several messages. Only
     /// messages that could be one of these cause a read.
     private static func post(_ given: APIRequest, by route: Route, _ services: APIServices) async throws -> APIAnswer {
-        let mask = mask(by: try await services.rules(), services)
+        let mask = mask(by: try await services.rules())
         guard mask.isEnabled else { return try await route.handler(given, services) }
         var request = given
         request.body = mask.fileNames(in: given.body)

@@ -22,8 +22,9 @@ public struct ShardMap: Sendable, Equatable {
     public let founding: UInt64
     /// The version floor, which selects the format that nodes write. It is in every member's range, and only rises.
     public package(set) var floor: UInt32
-    /// Whether the cluster began at format 25 or later, instead of being upgraded to it.
-    public private(set) var isFoundedAtV25 = false
+    /// Whether the cluster began at format 25 or later, instead of being upgraded to it. It decides only the
+    /// version byte, so that a stored map is written again as it was read.
+    private var isFoundedAtV25 = false
     /// All nodes that are part of the cluster, in order of their names.
     public package(set) var members: [ClusterMember]
     /// The number that the next node gets; numbers are never used again.
