@@ -20,11 +20,7 @@ package enum CardIssuer: String, Sendable, Codable {
         self = issuer
     }
 
-    /// Returns nil unless the prefix, the length and the check digit all fit.
-    package init?(number digits: [UInt8]) {
-        self.init(firstFour: digits.prefix(4).reduce(0) { $0 * 10 + Int($1) })
-        guard issues(length: digits.count), Self.hasCheckDigit(digits) else { return nil }
-    }
+    init?(start digits: [UInt8]) { self.init(firstFour: digits.prefix(4).reduce(0) { $0 * 10 + Int($1) }) }
 
     package var codeLength: Int { self == .amex ? 4 : 3 }
 

@@ -1,7 +1,7 @@
 extension CardMask {
     /// Masks the text of HTML, also where tags or character references split a number. All markup stays.
     package func html(_ html: String, beside neighbour: Neighbour = .nothing) -> String {
-        guard isEnabled else { return html }
+        guard isEnabled, html.unicodeScalars.contains(where: { $0.digit != nil }) else { return html }
         let page = VisibleText(html)
         var edits: [Finding] = []
         for finding in findings(in: ScannedText(page.scalars), beside: neighbour) {

@@ -34,7 +34,7 @@ package struct CardMask: Sendable {
 
     /// Masks a sender's next message. A piece that completes a number is hidden whole, with its last four digits.
     package func text(_ text: String, after trail: CardTrail) -> String {
-        masking(text) { findings(in: $0, after: trail) }
+        masking(text, leastDigits: 1) { findings(in: $0, after: trail) }
     }
 
     package func fileName(_ name: String) -> String {
@@ -60,7 +60,7 @@ package struct CardMask: Sendable {
 
     /// Whether earlier messages could change the result. Few texts need those messages to be read.
     package func dependsOnEarlier(_ text: String) -> Bool {
-        guard let text = scanned(text) else { return false }
+        guard let text = scanned(text, leastDigits: 1) else { return false }
         return !PieceFinder(text: text).ends.isEmpty
             || findings(in: text, beside: .card) != findings(in: text, beside: .nothing)
     }
@@ -71,7 +71,7 @@ package struct CardMask: Sendable {
     }
 
     package func findings(in text: String, after trail: CardTrail) -> [Finding] {
-        scanned(text).map { findings(in: $0, after: trail) } ?? []
+        scanned(text, leastDigits: 1).map { findings(in: $0, after: trail) } ?? []
     }
 
     /// Returns the text without anything that masking or the redaction of a number could change.
@@ -84,13 +84,14 @@ package struct CardMask: Sendable {
     }
 
     /// Returns nil if there can be nothing to hide.
-    private func scanned(_ text: String) -> ScannedText? {
-        guard isEnabled, text.unicodeScalars.count(where: { $0.digit != nil }) >= 3 else { return nil }
+    /// - Parameter leastDigits: by default those of a code.
+    private func scanned(_ text: String, leastDigits: Int = 3) -> ScannedText? {
+        guard isEnabled, text.unicodeScalars.count(where: { $0.digit != nil }) >= leastDigits else { return nil }
         return ScannedText(Array(text.unicodeScalars))
     }
 
-    private func masking(_ text: String, by find: (ScannedText) -> [Finding]) -> String {
-        guard let scanned = scanned(text) else { return text }
+    private func masking(_ text: String, leastDigits: Int = 3, by find: (ScannedText) -> [Finding]) -> String {
+        guard let scanned = scanned(text, leastDigits: leastDigits) else { return text }
         let findings = find(scanned)
         return findings.isEmpty ? text : Self.replacing(findings, in: scanned.scalars)
     }
@@ -101,7 +102,7 @@ package struct CardMask: Sendable {
             return findings(in: text, cards: cards, beside: trail.neighbour)
         }
         let range = text.range(of: rest.groups)
-        let hidden = [Self.numberPrefix + "••••", "••••"].first { $0.count <= range.count } ?? Self.hiddenCode
+        let hidden = [Self.numberPrefix + "••••", "••••", "•••", "••"].first { $0.count <= range.count } ?? "•"
         let codes = SecurityCodeFinder(text: text)
             .bare(from: rest.groups.upperBound + 1, after: range.upperBound, lengths: 3...4)
         let others = findings(in: text, cards: cards, beside: .nearby).filter { !$0.range.overlaps(range) }
@@ -127,7 +128,7 @@ package struct CardMask: Sendable {
         for card in cards {
             if let data = MagneticStripe(text: text).data(after: card.range) { codes.append(data) }
             codes += finder.bare(
-                from: card.groups.upperBound + 1, after: card.range.upperBound, lengths: 3...card.issuer.codeLength)
+                from: card.groups.upperBound + 1, after: card.range.upperBound, lengths: 3...card.codeLength)
             guard let last = numbers.last, last.range.overlaps(card.range) else {
                 numbers.append(Finding(range: card.range, replacement: Self.numberPrefix + card.lastFour))
                 continue

@@ -68,10 +68,12 @@ package struct CardTrail: Sendable, Equatable, Codable {
         let text = ScannedText(Array(message.unicodeScalars))
         if let completion = completion(in: text) { return completion.number.pieces.dropLast() }
         // Three bullets are a code if there is a card before them.
-        guard let bullets = PieceFinder(text: text).leadingBullets, bullets == 4 || (bullets == 3 && secretAge == nil)
+        guard let bullets = PieceFinder(text: text).leadingBullets, bullets == 4 || (bullets < 4 && secretAge == nil)
         else { return [] }
         let newest = partials.compactMap(\.pieces.last?.age).min()
-        return partials.first { $0.pieces.last?.age == newest }?.pieces ?? []
+        // A list starts with a bullet too.
+        return partials.first { $0.pieces.last?.age == newest && (bullets > 2 || $0.lacks(digits: bullets)) }?.pieces
+            ?? []
     }
 
     /// Prefers the longest reading, which hides most.

@@ -1,10 +1,10 @@
 /// Finds card numbers: adjacent groups of digits that an issuer could have given out, and that are no part of
-/// another kind of number.
+/// another kind of number. Beside a word about payment, the number may be mistyped.
 struct NumberFinder {
     struct Card {
         let groups: ClosedRange<Int>
         let range: Range<Int>
-        let issuer: CardIssuer
+        let codeLength: Int
         let lastFour: String
     }
 
@@ -22,28 +22,76 @@ struct NumberFinder {
     /// In order of their starts, then of their ends. They can overlap.
     var cards: [Card] {
         var found: [Card] = []
+        var mistyped: [Card] = []
         lazy var accounts = BankAccounts.ranges(in: text.scalars)
         var passedAccounts = 0
         for first in groups.indices {
-            var digits: [UInt8] = []
-            for last in first..<groups.count {
-                guard digits.count + groups[last].count <= CardIssuer.lengths.upperBound,
-                    last == first || text.separator(after: last - 1) != nil
-                else { break }
-                digits += text.digits(of: groups[last])
-                guard digits.count >= CardIssuer.lengths.lowerBound, let issuer = CardIssuer(number: digits),
-                    isLaidOut(first...last), !isOtherNumber(first...last, digits)
-                else { continue }
-                let range = text.range(of: first...last)
-                while passedAccounts < accounts.count, accounts[passedAccounts].upperBound <= range.lowerBound {
-                    passedAccounts += 1
-                }
-                if accounts.dropFirst(passedAccounts).first?.contains(range.lowerBound) == true { continue }
-                let lastFour = digits.suffix(4).map { String($0) }.joined()
-                found.append(Card(groups: first...last, range: range, issuer: issuer, lastFour: lastFour))
-            }
+            let readings = readings(from: first)
+            guard !readings.isEmpty else { continue }
+            let start = groups[first].range.lowerBound
+            while passedAccounts < accounts.count, accounts[passedAccounts].upperBound <= start { passedAccounts += 1 }
+            if accounts.dropFirst(passedAccounts).first?.contains(start) == true { continue }
+            let valid = readings.filter(\.isValid).map(\.card)
+            if valid.isEmpty { mistyped.append(readings[0].card) }
+            found += valid
         }
-        return found
+        return Self.adding(mistyped, to: found)
+    }
+
+    /// Adds the mistyped numbers that overlap no other card. Both lists are in order of their starts.
+    private static func adding(_ mistyped: [Card], to valid: [Card]) -> [Card] {
+        var result: [Card] = []
+        var valid = valid[...]
+        for card in mistyped {
+            while let next = valid.first, next.groups.lowerBound <= card.groups.upperBound {
+                result.append(valid.removeFirst())
+            }
+            if result.last.map({ $0.groups.upperBound < card.groups.lowerBound }) ?? true { result.append(card) }
+        }
+        return result + valid
+    }
+
+    /// Returns the cards that can start with this group, shortest first, but those of an issued length before others.
+    private func readings(from first: Int) -> [(card: Card, isValid: Bool)] {
+        var issued: [(card: Card, isValid: Bool)] = []
+        var others: [(card: Card, isValid: Bool)] = []
+        var digits: [UInt8] = []
+        var issuer: CardIssuer?
+        for last in first..<groups.count {
+            guard digits.count + groups[last].count <= CardIssuer.lengths.upperBound,
+                last == first || text.separator(after: last - 1) != nil
+            else { break }
+            let hadPrefix = digits.count >= 4
+            digits += text.digits(of: groups[last])
+            if !hadPrefix, digits.count >= 4 { issuer = CardIssuer(start: digits) }
+            // Without an issuer, only the groups of a printed card can make it one.
+            if digits.count >= 4, issuer == nil, groups[first].count != 4 || groups[last].count > 4 { break }
+            guard digits.count >= CardIssuer.lengths.lowerBound else { continue }
+            let isIssued = issuer?.issues(length: digits.count) == true
+            let isValid = isIssued && CardIssuer.hasCheckDigit(digits)
+            guard isValid ? isLaidOut(first...last) : isMistyped(first...last, digits, isIssued: isIssued),
+                !isOtherNumber(first...last, digits)
+            else { continue }
+            let card = Card(
+                groups: first...last, range: text.range(of: first...last), codeLength: issuer?.codeLength ?? 3,
+                lastFour: digits.suffix(4).map { String($0) }.joined())
+            if isIssued { issued.append((card, isValid)) } else { others.append((card, isValid)) }
+        }
+        return issued + others
+    }
+
+    /// A wrong check digit needs a word about payment. A wrong length or prefix needs an expiry date or a code after
+    /// it, because the number can otherwise go on in the next message, or be no card at all.
+    private func isMistyped(_ window: ClosedRange<Int>, _ digits: [UInt8], isIssued: Bool) -> Bool {
+        guard window.count == 1 || (isAsPrinted(window) && run(around: window).count <= window.count + 3),
+            !Self.isBarcode(digits)
+        else { return false }
+        let range = text.range(of: window)
+        let after = range.upperBound..<range.upperBound + ScannedText.reach
+        let isNamed =
+            isIssued
+            ? text.mentionsPayment(near: range) : text.words(in: after).contains(where: Vocabulary.details.contains)
+        return isNamed && text.label(before: range.lowerBound).map(Vocabulary.otherNumbers.contains) != true
     }
 
     private func separators(in window: ClosedRange<Int>) -> Set<Unicode.Scalar> {

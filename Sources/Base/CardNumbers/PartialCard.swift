@@ -1,5 +1,8 @@
 /// The start of a card number that may continue in another message, reduced to what the check of the whole needs.
 struct PartialCard: Sendable, Equatable, Codable {
+    /// A piece of this many digits is hardly anything but a card, wherever it breaks off.
+    private static let evidentLength = 12
+
     private let issuer: CardIssuer
     private(set) var length = 0
     /// The Luhn sums modulo 10, for a whole number of even and of odd length.
@@ -15,8 +18,7 @@ struct PartialCard: Sendable, Equatable, Codable {
     /// Returns nil unless the groups start like a card.
     init?(_ window: ClosedRange<Int>, in text: ScannedText) {
         let digits = text.digits(of: window)
-        guard (4..<CardIssuer.lengths.upperBound).contains(digits.count),
-            let issuer = CardIssuer(firstFour: digits.prefix(4).reduce(0) { $0 * 10 + Int($1) })
+        guard (4..<CardIssuer.lengths.upperBound).contains(digits.count), let issuer = CardIssuer(start: digits)
         else { return nil }
         self.issuer = issuer
         append(window, in: text)
@@ -32,13 +34,19 @@ struct PartialCard: Sendable, Equatable, Codable {
     }
 
     /// One in ten pairs of unrelated numbers has a check digit, so the layout or a word must also suggest a card.
+    /// If both do, a digit may be mistyped.
     var isComplete: Bool {
-        guard issuer.issues(length: length), sums[length % 2] == 0 else { return false }
+        guard issuer.issues(length: length) else { return false }
         func areAsPrinted(_ breaks: [Int]) -> Bool {
             breaks.allSatisfy { $0 % 4 == 0 } || ((14...15).contains(length) && Set(breaks).isSubset(of: [4, 10]))
         }
-        return isNamed || areAsPrinted(separators + messageEnds) || (separators.count > 1 && areAsPrinted(separators))
+        let ends = messageEnds.filter { $0 < Self.evidentLength }
+        let isPrinted = areAsPrinted(separators + ends) || (separators.count > 1 && areAsPrinted(separators))
+        return sums[length % 2] == 0 ? isNamed || isPrinted : isNamed && isPrinted && (15...16).contains(length)
     }
+
+    /// Whether this many further digits would give it the length of a card.
+    func lacks(digits count: Int) -> Bool { issuer.issues(length: length + count) }
 
     private mutating func append(_ window: ClosedRange<Int>, in text: ScannedText) {
         for index in window {

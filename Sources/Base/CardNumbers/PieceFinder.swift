@@ -31,7 +31,7 @@ struct PieceFinder {
     var ends: [ClosedRange<Int>] {
         guard let run = continuation else { return [] }
         return run.suffix(Self.detailLimit + 1).reversed().map { 0...$0 }.filter { window in
-            (3...CardIssuer.lengths.upperBound - 4).contains(text.length(of: window))
+            (1...CardIssuer.lengths.upperBound - 4).contains(text.length(of: window))
                 && groups[window.upperBound + 1..<run.upperBound + 1].allSatisfy { $0.count <= 4 }
         }
     }

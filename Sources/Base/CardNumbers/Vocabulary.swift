@@ -7,6 +7,9 @@ enum Vocabulary {
         carta kaart карта карты
         """)
 
+    /// Words that follow only a card's number.
+    static let details = words("exp expiry cvv cvc ccv kartenprüfnummer cryptogramme")
+
     /// Names of numbers that are no cards.
     static let otherNumbers = tracking.union(
         words(

@@ -49,6 +49,31 @@ struct CardMaskTests {
         #expect(mask.text(text.replacing("#", with: "5555 5555 5555 4444")) == masked.replacing("#", with: "•••• 4444"))
     }
 
+    @Test(arguments: [
+        ("my card 4111 1111 1111 1112 exp 12/28 cvv 123", "my card •••• 1112 exp 12/28 cvv •••"),
+        ("Visa 4111111111111112 123", "Visa •••• 1112 •••"), ("card 4111 1111 1111 1112 123", "card •••• 1112 •••"),
+        ("4111 1111 1111 111 cvv 123", "•••• 1111 cvv •••"), ("1111 1111 1111 1112 cvc 123", "•••• 1112 cvc •••"),
+        ("pay order 4111111111111112", "pay order 4111111111111112"), ("pay 4006381333931", "pay 4006381333931"),
+    ])
+    func `a mistyped card is masked beside a word about payment`(text: String, masked: String) {
+        #expect(mask.text(text) == masked)
+    }
+
+    @Test func `a text file is masked in its own encoding, and another file stays`() {
+        let text = "Köln;4111 1111 1111 1111\n"
+        let masked = "Köln;•••• 1111\n"
+        func wide(_ text: String) -> [UInt8] { text.utf16.flatMap { [UInt8($0 & 255), UInt8($0 >> 8)] } }
+        func latin(_ text: String) -> [UInt8] { text.utf16.map { UInt8($0) } }
+        #expect(mask.file(Array(text.utf8)) == Array(masked.utf8) && mask.file(wide(text)) == wide(masked))
+        #expect(mask.file(latin(text)) == latin("Köln;**** 1111\n"))
+        #expect(mask.file(Array("%PDF-1.4 \(text)".utf8)) == nil && mask.file([1, 0, 0, 0] + text.utf8) == nil)
+    }
+
+    @Test func `a card is found across two stretches of a long file`() {
+        let start = String(repeating: " ", count: 65_530)
+        #expect(mask.file(Array("\(start)4111 1111 1111 1111.".utf8)) == Array("\(start)•••• 1111.".utf8))
+    }
+
     @Test func `a swiped card loses its number and the data of both tracks`() {
         let tracks = "%B4111111111111111^LIN/MAYA ^2812101 00567?;4111111111111111=28121011234567?"
         #expect(mask.text(tracks) == "%B•••• 1111^LIN/MAYA ^•••?;•••• 1111=•••?")

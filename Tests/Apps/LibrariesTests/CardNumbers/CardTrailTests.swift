@@ -30,6 +30,8 @@ struct CardTrailTests {
         ("5555|5555|5555|4444|737", "••••|••••|••••|••••|•••"),
         ("It is 5555-5555-5555|4444 12/28 737", "It is ••••••••••••••|•••• 12/28 •••"),
         ("3782 822463|10005", "•••••••••••|••••"), ("3782 8224 6310|005|1234", "••••••••••••••|•••|•••"),
+        ("my card is 4111 1111 1111 11|11|737", "my card is •••••••••••••••••|••|•••"),
+        ("411111111111111|1", "•••••••••••••••|•"), ("Card 4111 1111|1111 1112", "Card •••••••••|•••• ••••"),
         ("5555 5555 55|55 4444", "••••••••••••|••••"),
         ("My card: 55555|55555554444", "My card: •••••|•••• ••••"),
         (
@@ -46,13 +48,16 @@ struct CardTrailTests {
         "4111 1111|1111 1112", "My order is 4111 1111|1111 1111", "4111 1111|order 1111 1111", "#41111111|11111111",
         "My order numbers are|41111111|11111111", "Call me on 4111 1111|1111 1111", "+41 11 1111|1111 1111",
         "4111 1111|+1111 1111", "4111111|111111111", "411 111 1111|111 111", "ORD-41111111|11111111",
-        "4111 1111 1111|1111 euros", "4111 1111|a|b|c|d|1111 1111", "1234 5678|1234 5670",
+        "4111 1111 1111|1111 euros", "4111 1111|a|b|c|d|1111 1111", "1234 5678|1234 5670", "4111 1111|2",
+        "4111 1111|• a list",
     ])
     func `other numbers in consecutive messages stay`(written: String) {
         #expect(stored(written.components(separatedBy: "|")).joined(separator: "|") == written)
     }
 
-    @Test(arguments: ["Hello", "2", "My order is 12345678", "I moved in 2024", "+49 30 1234567", "It costs $1200"])
+    @Test(arguments: [
+        "Hello", "2 euros", "My order is 12345678", "I moved in 2024", "+49 30 1234567", "It costs $1200",
+    ])
     func `an ordinary message needs no earlier ones`(text: String) { #expect(!mask.dependsOnEarlier(text)) }
 
     @Test func `a card that is split anywhere between its groups cannot be put together`() {
