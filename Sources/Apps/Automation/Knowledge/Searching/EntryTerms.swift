@@ -4,9 +4,9 @@ import TextAnalysis
 /// The format of an article's terms in `knowledge_entries`.
 ///
 /// There is a line for the title, one for each phrasing, and a last one: `passage | passage # headings # series of
-/// codes`. Earlier releases wrote fewer parts, and read the marks as terms that no query has.
+/// codes #`. Earlier releases wrote fewer parts, and read the marks as terms that no query has.
 enum EntryTerms {
-    static let isOutdated: SQL = "terms NOT LIKE '%#%#%'"
+    static let isOutdated: SQL = "terms NOT LIKE '%#%#%#%'"
     /// Follows the language of an internal article. The previous release, which knows no audience, then skips the entry.
     static let internalSuffix = " internal"
 
@@ -24,7 +24,7 @@ enum EntryTerms {
             terms = terms.dropFirst(own.count)
             let body = lists.dropFirst(article.names.count).dropLast().joined(separator: " | ")
             let series = Set(lists.flatMap { $0.split(separator: " ") }.compactMap { Code.series(of: String($0)) })
-            let last = [body, lists.last ?? "", series.sorted().joined(separator: " ")].joined(separator: " # ")
+            let last = [body, lists.last ?? "", series.sorted().joined(separator: " "), ""].joined(separator: " # ")
             return (lists.prefix(article.names.count) + [last]).joined(separator: "\n")
         }
     }
