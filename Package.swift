@@ -233,7 +233,7 @@ let package = Package(
         library(
             "Apps/Core", "AppCore",
             [
-                "CCurl", "Database", "FileStorage", "TandemSDK", "APIClient", "Cryptography", "JSONDocuments",
+                "CCurl", "Database", "FileStorage", "TandemSDK", "APIClient", "Cryptography", "JSONDocuments", nioPosix,
                 "Primitives", "HTTPServing", "ServerRuntime", "ConfigurationBatches", "ChildProcesses", "CardNumbers",
                 "CZlib", hummingbird, hummingbirdCore, httpTypes, lifecycle, logging, nio, nioHTTP1, nioHTTPTypes,
                 nioWebSocket,
@@ -247,7 +247,7 @@ let package = Package(
         feature("Core", "BusinessHours", []),
         library("Apps/Core", "Languages", ["AppCore", "Localization"]),
         feature("Core", "JourneyEvents", []),
-        feature("Core", "HolidayImport", ["CICal", "TextFiles", nioPosix]),
+        feature("Core", "HolidayImport", ["CICal", "TextFiles"]),
         feature("Core", "ChangeHistory", ["Accounts", "ConfigurationBatches", "References", hummingbird]),
         library("Apps/Core", "GoogleAccounts", ["AppCore", "RSASigning"]),
         feature("Core", "Push", ["Accounts", "COpenSSL", "GoogleAccounts"]),

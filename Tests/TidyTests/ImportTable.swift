@@ -111,7 +111,7 @@ enum ImportTable {
         "Expressions": Row(4, "JSONDocuments PhoneNumbers Foundation Synchronization"),
         "AppCore": Row(
             7,
-            "Primitives JSONDocuments Cryptography APIClient TandemSDK Database FileStorage HTTPTypes Hummingbird "
+            "Primitives JSONDocuments Cryptography APIClient TandemSDK Database FileStorage HTTPTypes Hummingbird NIOPosix "
                 + "HummingbirdCore NIOCore NIOHTTP1 NIOHTTPTypes NIOHTTPTypesHTTP1 NIOWebSocket ServiceLifecycle Logging "
                 + "HTTPServing ServerRuntime CCurl Foundation Synchronization ConfigurationBatches ChildProcesses "
                 + "CardNumbers CZlib"
@@ -147,7 +147,7 @@ enum ImportTable {
         "Alerts": Row(8, feature + " MailFormat"),
         "Drafts": Row(8, feature + " ConfigurationBatches Cryptography Hummingbird Primitives"),
         "Imports": Row(8, feature + " Cryptography Hummingbird PhoneNumbers TableFiles Tables TextFiles"),
-        "MessageStore": Row(8, feature + " Cryptography Hummingbird NIOCore NIOPosix"),
+        "MessageStore": Row(8, feature + " ChildProcesses Cryptography Hummingbird NIOCore NIOPosix"),
         "DataActions": Row(9, feature + " Alerts CPostgres Expressions Hummingbird"),
         "Dashboards": Row(9, feature + " ConfigurationBatches Reporting Hummingbird"),
         "JourneyAnalysis": Row(9, feature + " Alerts JourneyEvents"),
@@ -214,7 +214,7 @@ enum ImportTable {
         "CMaxMind": Row(0, ""),
         "BusinessHours": Row(8, feature),
         "JourneyEvents": Row(8, feature),
-        "HolidayImport": Row(8, feature + " CICal NIOPosix TextFiles"),
+        "HolidayImport": Row(8, feature + " CICal TextFiles"),
         "CYtnef": Row(0, ""),
         "HTMLText": Row(1, "CGumbo Foundation"),
         "DocumentText": Row(4, "ChildProcesses CZlib HTMLText TableFiles TextFiles Foundation"),
@@ -305,7 +305,8 @@ enum ImportTable {
         ),
         "tandem-apps": Row(
             19,
-            "AllFeatures AppCore ArgumentParser Asterisk Bots Foundation Imports JSONDocuments"
+            "AllFeatures AppCore ArgumentParser Asterisk Bots ChildProcesses DocumentText Foundation Imports"
+                + " JSONDocuments MessageStore"
                 + " LanguageModels Logging MailFormat Pacing Planning Primitives ServiceLifecycle TableFiles"
                 + " Accounts RoutingScores Sentiment Tables TextAnalysis TextFiles Workforce YAMLDocuments"),
         "tandem-lab": Row(

@@ -5,13 +5,7 @@ import MailFormat
 
 struct MailCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "mail", abstract: "Work with mail files.", subcommands: [Inspect.self, DecodeMAPI.self])
-
-    struct DecodeMAPI: ParsableCommand {
-        static let configuration = CommandConfiguration(commandName: MAPIProcess.command, shouldDisplay: false)
-
-        func run() throws { try MAPIProcess.serve() }
-    }
+        commandName: "mail", abstract: "Work with mail files.", subcommands: [Inspect.self])
 
     struct Inspect: ParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Print how a mail is read, as JSON.")

@@ -17,7 +17,7 @@ struct TandemApps: AsyncParsableCommand {
             + "Exits with 1 if it cannot start.",
         subcommands: [
             MailCommand.self, IntentsCommand.self, PacingCommand.self, ForecastCommand.self, PredictiveCommand.self,
-            SentimentCommand.self,
+            SentimentCommand.self, FileTaskCommand.self,
         ]
     )
 

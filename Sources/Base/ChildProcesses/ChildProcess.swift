@@ -14,7 +14,7 @@ package final class ChildProcess: Sendable {
         case isolated(owner: Owner, file: Int32)
     }
 
-    /// No process was created.
+    /// No process was created, or the machine has kept it from its work.
     package struct StartFailure: Error {
         package let reason: String
     }
@@ -71,7 +71,7 @@ package final class ChildProcess: Sendable {
 
     /// Runs an isolated program and blocks the thread until it ends. The program is killed after the time limit.
     /// - Returns: its wait status, or -1 if no process was created.
-    package static func runBlocking(_ command: [String], inheriting file: Int32, output: Int32, seconds: Int) -> Int32 {
+    static func runBlocking(_ command: [String], inheriting file: Int32, output: Int32, seconds: Int) -> Int32 {
         let context = Context.isolated(owner: (geteuid(), getegid()), file: file)
         guard case .success(let pid) = spawn(command, context, output) else { return -1 }
         let child = ChildProcess(pid: pid)

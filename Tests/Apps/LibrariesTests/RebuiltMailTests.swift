@@ -1,4 +1,3 @@
-import CardNumbers
 import Foundation
 import MailFormat
 import Testing
@@ -45,20 +44,34 @@ struct RebuiltMailTests {
         """.utf8)
 
     @Test func `a masked mail keeps its header, its bodies and its files`() throws {
-        var rebuilt = RebuiltMail(original, ParsedMail(original))
-        rebuilt.mask(with: CardMask())
-        let mail = ParsedMail(rebuilt.bytes)
+        let rebuilt = Array(try #require(MailMasking().perform(on: original).mail))
+        let mail = ParsedMail(rebuilt)
         #expect(mail.subject == "Karte für •••• 1111" && mail.text == "Grüße •••• 1111, CVV •••")
         #expect(mail.html == "<p>Gr&uuml;&szlig;e <b>•••• 1111</b></p><img src=\"cid:logo@x\">")
         #expect(mail.from?.address == "maya@example.com" && mail.references == ["0@example.com", "00@example.com"])
         try #require(mail.attachments.map(\.name) == ["größe.png", "Earlier.eml"])
         #expect(mail.attachments[0].isInline && mail.attachments[0].content() == [0, 1, 2, 255])
         #expect(ParsedMail(mail.attachments[1].content()).text == "•••• 4444")
-        #expect(RebuiltMail.mayHaveCard(original) && !RebuiltMail.mayHaveCard(rebuilt.bytes))
+        #expect(RawMail(original).mayHaveCard && !RawMail(rebuilt).mayHaveCard)
+        #expect(MailMasking().perform(on: rebuilt).mail == nil)
+    }
 
-        var again = RebuiltMail(rebuilt.bytes, mail)
-        again.mask(with: CardMask())
-        #expect(!again.isChanged)
+    @Test func `text beyond the budget is withheld, and the mail names it`() throws {
+        let file = "Content-Disposition: attachment; filename=log.csv\n\n" + String(repeating: "a,b\n", count: 100)
+        let bytes = Array("Content-Type: multipart/mixed; boundary=a\n\n--a\n\nHello\n--a\n\(file)--a--\n".utf8)
+        #expect(MailMasking().perform(on: bytes, ParsedMail(bytes), budget: 1_000).mail == nil)
+
+        let output = MailMasking().perform(on: bytes, ParsedMail(bytes), budget: 100)
+        let mail = ParsedMail(Array(try #require(output.mail)))
+        #expect(output.isOverBudget && mail.text == "Hello" && mail.attachments.isEmpty)
+        #expect(mail.withheld == [.file(name: "log.csv")])
+    }
+
+    @Test func `a body beyond the budget loses its end`() throws {
+        let bytes = Array("Subject: Hi\n\nHello, my card is 4111 1111 1111 1111".utf8)
+        let output = MailMasking().perform(on: bytes, ParsedMail(bytes), budget: 5)
+        let mail = ParsedMail(Array(try #require(output.mail)))
+        #expect(mail.text == "Hello" && mail.withheld == [.remainder])
     }
 
     @Test func `a removed file is not in the rebuilt mail`() {
@@ -72,6 +85,6 @@ struct RebuiltMailTests {
         "Content-Transfer-Encoding: base64\r\n\r\nY2FyZCA0MTExMTEx\r\nMTExMTExMTEx\r\n", "\r\n4111 1111=\r\n 1111 1111",
     ])
     func `an encoded card is noticed without a parser`(mail: String) {
-        #expect(RebuiltMail.mayHaveCard(Array(mail.utf8)))
+        #expect(RawMail(Array(mail.utf8)).mayHaveCard)
     }
 }

@@ -158,7 +158,7 @@ struct Mailbox: ChannelAccount {
         guard let html = try await SafeHTML.read(written, keepsLayout: false) else {
             throw Problem.invalid("/options/mail/html", SafeHTML.tooComplex)
         }
-        text = html.text
+        text = try await FileWork.forSize(written.utf8.count).run { html.text }
         options.mail?.html = html.markup
     }
 

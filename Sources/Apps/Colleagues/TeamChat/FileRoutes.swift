@@ -1,5 +1,4 @@
 import AppCore
-import FileStorage
 import Hummingbird
 import MessageStore
 
@@ -18,13 +17,13 @@ struct FileRoutes: Sendable {
                 input: .bytes, statuses: [201], handler: upload),
             Route(.get, path + "/{file}", "Download a file of a chat", access: .member, output: .bytes) {
                 call, member in
-                let missing = Problem.notFound("file '\(call["file"])'")
-                guard let file = try await files.file(call["file"], for: member) else { throw missing }
+                let id = call["file"]
+                guard let file = try await files.file(PictureCopy.original(of: id), for: member) else {
+                    throw Problem.notFound("file '\(id)'")
+                }
                 let reservation = try Self.transfers.reserve(file.size, for: member.user.id)
-                guard let content = try await call.services.files.get(call["file"]) else { throw missing }
-                return Response(
-                    file: file.name, type: file.contentType,
-                    body: ResponseBody(content, holding: reservation))
+                return try await Attachments(call.services)
+                    .response(with: id, name: file.name, type: file.contentType, holding: reservation)
             },
         ]
     }
@@ -34,12 +33,11 @@ struct FileRoutes: Sendable {
         let reservation = try Self.transfers.reserve(Attachments.sizeLimit, for: member.user.id)
         defer { withExtendedLifetime(reservation) {} }
         let name = try await call.services.masked(FileType.safeName(call.query["name"] ?? "")) { $0.fileName($1) }
-        let content = try await call.bytes(limit: Attachments.sizeLimit)
-        let file = TeamFile(
-            id: Signer.randomID(), name: name,
-            contentType: try FileType.of(name: name, content: content).contentType,
-            size: content.count)
-        try await VirusScanner.admit(content, call.services)
+        let given = try await call.bytes(limit: Attachments.sizeLimit)
+        let type = try FileType.of(name: name, content: given).contentType
+        try await VirusScanner.admit(given, call.services)
+        let content = try await TextFileMasking.admit(given, call.services)
+        let file = TeamFile(id: Signer.randomID(), name: name, contentType: type, size: content.count)
         try await files.store(file, content: content, by: member)
         return file
     }

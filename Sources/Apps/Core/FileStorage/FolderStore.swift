@@ -4,6 +4,13 @@ import Synchronization
 
 /// Files in a folder, spread over subfolders by the last two characters of their keys.
 package final class FolderStore: FileStore {
+    /// No computation runs on these, so a file waits only for the disk.
+    private static let threads: NIOThreadPool = {
+        let pool = NIOThreadPool(numberOfThreads: 8)
+        pool.start()
+        return pool
+    }()
+
     private let directory: URL
     private let isFlat: Bool
     /// The subfolders whose own entries are known to be on the disk.
@@ -65,7 +72,7 @@ package final class FolderStore: FileStore {
         let remaining = isFlat ? ["."] : try await groups().filter { $0 > cursor ?? "" }.sorted()
         guard let group = remaining.first else { return FilePage() }
         let keys = try await keys(in: group)
-        return try await NIOThreadPool.singleton.runIfActive { [directory] in
+        return try await Self.threads.runIfActive { [directory] in
             var page = FilePage(nextCursor: remaining.count > 1 ? group : nil)
             for key in keys {
                 let facts = try? FileManager.default.attributesOfItem(atPath: "\(directory.path)/\(group)/\(key)")
@@ -79,7 +86,7 @@ package final class FolderStore: FileStore {
     package func groups() async throws -> [String] { try await keys(in: ".").filter { $0.count == 2 } }
 
     package func keys(in group: String) async throws -> [String] {
-        try await NIOThreadPool.singleton.runIfActive { [directory] in
+        try await Self.threads.runIfActive { [directory] in
             try FileManager.default.contentsOfDirectory(atPath: directory.appending(component: group).path)
         }
     }
@@ -90,7 +97,7 @@ package final class FolderStore: FileStore {
         let file =
             isFlat ? directory.appending(component: key) : directory.appending(components: String(key.suffix(2)), key)
         do {
-            return try await NIOThreadPool.singleton.runIfActive { try body(file) }
+            return try await Self.threads.runIfActive { try body(file) }
         } catch {
             throw FileStoreError(description: "\(file.path): \(error.localizedDescription)")
         }

@@ -1,7 +1,6 @@
 import AppCore
 import Foundation
 import JSONDocuments
-import NIOPosix
 
 /// The preview of the holidays in a calendar file.
 package enum HolidayImport: Feature {
@@ -33,6 +32,6 @@ package enum HolidayImport: Feature {
         }
         let bytes = try await call.bytes(limit: HolidayFile.byteLimit)
         let now = call.services.now
-        return try await NIOThreadPool.singleton.runIfActive { try HolidayFile(bytes, in: zone, now: now) }
+        return try await FileWork.imports.run { try HolidayFile(bytes, in: zone, now: now) }
     }
 }

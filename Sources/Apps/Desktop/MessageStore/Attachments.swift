@@ -73,7 +73,8 @@ package struct Attachments: Sendable {
         let content = try await call.bytes(limit: Self.sizeLimit)
         let type = try FileType.of(name: name, content: content, allowing: groups).contentType
         try await VirusScanner.admit(content, services)
-        return try await store(content, name: name, type: type, owner: owner, lifetime: Self.unusedLifetime)
+        let masked = try await TextFileMasking.admit(content, services)
+        return try await store(masked, name: name, type: type, owner: owner, lifetime: Self.unusedLifetime)
     }
 
     /// Stores a file whose name and type the caller has checked. The caller must scan it before it is linked.
@@ -171,21 +172,43 @@ package struct Attachments: Sendable {
         """
     }
 
+    /// Returns the content of a stored file, or of a ``PictureCopy``. The caller must have checked the right to read it.
+    package func content(of id: String) async throws -> [UInt8]? {
+        guard let copy = PictureCopy(id: id) else { return try await services.files.get(id) }
+        return try await copy.content(services)
+    }
+
+    /// Returns the download of ``content(of:)``.
+    /// - Parameters:
+    ///   - name: of the stored file.
+    ///   - type: of the stored file.
+    package func response(
+        with id: String, name: String, type: String, holding reservation: TransferBudget.Reservation
+    ) async throws -> Response {
+        let isCopy = PictureCopy(id: id) != nil
+        guard let content = try await content(of: id) else {
+            guard isCopy else { throw Problem.notFound("file '\(id)'") }
+            throw Problem(
+                422, "file-refused", "The file is refused",
+                "The file is no picture, or is damaged or too large to be converted. Download the original.")
+        }
+        return Response(
+            file: isCopy ? PictureCopy.name(for: name) : name, type: isCopy ? PictureCopy.contentType : type,
+            body: ResponseBody(content, holding: reservation))
+    }
+
     /// Returns a file that belongs to `owner` or to one of `conversations`, in a form that a browser never runs.
     package func download(
         _ id: String, conversations: [String], owner: String? = nil, client: String
     ) async throws -> Response {
         let rows = try await services.database.query(
             """
-            SELECT * FROM files WHERE id = \(id) AND (owner = \(owner) OR EXISTS (
+            SELECT * FROM files WHERE id = \(PictureCopy.original(of: id)) AND (owner = \(owner) OR EXISTS (
                 SELECT FROM conversation_files WHERE file = files.id AND conversation = ANY(\(conversations))))
             """)
-        let missing = Problem.notFound("file '\(id)'")
-        guard let file = try rows.first?.decode(Record.self) else { throw missing }
+        guard let file = try rows.first?.decode(Record.self) else { throw Problem.notFound("file '\(id)'") }
         let reservation = try Self.transfers.reserve(file.size, for: client)
-        guard let content = try await services.files.get(id) else { throw missing }
-        let body = ResponseBody(content, holding: reservation)
-        return Response(file: file.name, type: file.contentType, body: body)
+        return try await response(with: id, name: file.name, type: file.contentType, holding: reservation)
     }
 
     var discardJob: JobKind {

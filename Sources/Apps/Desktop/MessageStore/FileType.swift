@@ -10,7 +10,7 @@ package struct FileType: Sendable {
 
         fileprivate var types: [FileType] {
             switch self {
-            case .images: FileType.images + [FileType.heic]
+            case .images: FileType.images + FileType.convertedImages
             case .documents: FileType.documents
             case .video: FileType.video
             case .audio: FileType.audio
@@ -43,12 +43,19 @@ package struct FileType: Sendable {
         FileType(contentType: "\(office).presentationml.presentation", extensions: ["pptx"], matches: isZip),
     ]
 
-    /// The photos of phones, which most browsers cannot show.
-    private static let heic = FileType(contentType: "image/heic", extensions: ["heic", "heif"]) { content in
-        ["heic", "heix", "heim", "heis", "hevc", "hevx", "mif1", "msf1"].contains {
-            content.dropFirst(4).starts(with: "ftyp\($0)".utf8)
-        }
-    }
+    /// The pictures of phones, websites and scanners that not every browser shows. See ``PictureCopy``.
+    private static let convertedImages = [
+        FileType(contentType: "image/avif", extensions: ["avif"]) { hasBrand($0, among: ["avif", "avis"]) },
+        FileType(contentType: "image/heic", extensions: ["heic", "heif"]) {
+            hasBrand($0, among: ["heic", "heix", "heim", "heis", "hevc", "hevx", "mif1", "msf1"])
+        },
+        FileType(contentType: "image/tiff", extensions: ["tif", "tiff"]) {
+            $0.starts(with: "II*\0".utf8) || $0.starts(with: "MM\0*".utf8)
+        },
+        FileType(contentType: "image/bmp", extensions: ["bmp"]) {
+            $0.starts(with: "BM".utf8) && $0.dropFirst(6).starts(with: [0, 0, 0, 0])
+        },
+    ]
     private static let audio = [
         FileType(contentType: "audio/mpeg", extensions: ["mp3"]) { $0.starts(with: "ID3".utf8) || $0.first == 0xFF },
         FileType(contentType: "audio/wav", extensions: ["wav"]) {
@@ -67,6 +74,13 @@ package struct FileType: Sendable {
     ]
 
     package static func extensions(of groups: [Group]) -> [String] { groups.flatMap(\.types).flatMap(\.extensions) }
+
+    static func isPicture(_ content: [UInt8]) -> Bool { Group.images.types.contains { $0.matches(content) } }
+
+    /// Whether every browser shows pictures of this type.
+    package static func isWebPicture(_ contentType: String) -> Bool {
+        images.contains { $0.contentType == contentType }
+    }
 
     /// - Throws: a 415 ``Problem`` that names the reason.
     package static func of(
@@ -96,7 +110,7 @@ package struct FileType: Sendable {
     /// Returns the type under which a customer's file of any kind is stored. Unknown types become plain downloads.
     package static func contentType(ofReceived content: [UInt8], name: String, declared: String) -> String {
         let named = try? of(name: name, content: content, allowing: [.images, .documents])
-        if let known = images.first(where: { $0.matches(content) }) ?? named { return known.contentType }
+        if let known = Group.images.types.first(where: { $0.matches(content) }) ?? named { return known.contentType }
         let type = declared.prefix { $0 != ";" }.lowercased()
         let isPassive = type == "message/rfc822" || type.wholeMatch(of: #/(audio|video)/[a-z0-9.-]{1,40}/#) != nil
         return isPassive ? type : "application/octet-stream"
@@ -105,7 +119,7 @@ package struct FileType: Sendable {
     /// Returns the type by which a file is listed before its content is known. It is served by its content.
     package static func contentType(expected declared: String) -> String {
         let type = declared.prefix { $0 != ";" }.lowercased()
-        let isShown = type == "application/pdf" || images.contains { $0.contentType == type }
+        let isShown = type == "application/pdf" || Group.images.types.contains { $0.contentType == type }
         return isShown ? type : contentType(ofReceived: [], name: "", declared: declared)
     }
 
@@ -119,6 +133,10 @@ package struct FileType: Sendable {
     /// Accepts any 8-bit encoding, and UTF-16 with a byte order mark as Windows saves it.
     @Sendable private static func isText(_ content: [UInt8]) -> Bool {
         content.starts(with: [0xFF, 0xFE]) || content.starts(with: [0xFE, 0xFF]) || !content.prefix(8_192).contains(0)
+    }
+
+    private static func hasBrand(_ content: [UInt8], among brands: [String]) -> Bool {
+        brands.contains { content.dropFirst(4).starts(with: "ftyp\($0)".utf8) }
     }
 
     @Sendable private static func isMPEG4(_ content: [UInt8]) -> Bool { content.dropFirst(4).starts(with: "ftyp".utf8) }

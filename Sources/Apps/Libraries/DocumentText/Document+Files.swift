@@ -1,19 +1,18 @@
+import ChildProcesses
 import Foundation
 import TextFiles
 
 extension Document {
-    package enum Format: String, Sendable {
+    package enum Format: String, Sendable, Codable {
         case pdf, word
     }
 
     package static let byteLimit = 32 << 20
-    /// For each step of reading a file.
-    static let secondsLimit = 60
     private static let zipMark: [UInt8] = [0x50, 0x4B, 3, 4]
     /// Starts a compound file: a document of Office 97 to 2003, or an encrypted one of any version.
     private static let compoundMark: [UInt8] = [0xD0, 0xCF, 0x11, 0xE0]
 
-    /// Reads a file that should have this format.
+    /// Reads a file that should have this format, in a child process.
     /// - Throws: a clause with the cause and the remedy.
     package init(_ bytes: [UInt8], as format: Format) throws(TextFileError) {
         guard !bytes.isEmpty else { throw TextFileError("the file is empty") }
@@ -22,7 +21,7 @@ extension Document {
         }
         let actual = Self.format(of: bytes)
         guard actual == format else { throw Self.refusal(of: bytes, is: actual, named: format) }
-        self = format == .pdf ? try PDFFile(bytes).document() : try WordFile(bytes).document()
+        self = try DocumentReading(format: format).document(in: bytes)
     }
 
     /// Tells a PDF file or a ZIP archive by its first bytes. A PDF's mark may follow a few others.
@@ -51,7 +50,12 @@ extension Document {
 extension TextFileError {
     static let needsPassword = TextFileError("the document is encrypted; save a copy without a password")
     static let tooComplex = TextFileError(
-        "the document is too complex to be read in \(Document.secondsLimit) seconds; split it into several files")
+        "the document is too large or complex to be read in \(DocumentReading.limits.processorSeconds) seconds and "
+            + "\(DocumentReading.limits.memory >> 20) MB of memory; split it into several files")
     static let tooMuchText = TextFileError(
         "the document has more than \(Document.textLimit >> 20) MB of text; split it into several files")
+
+    static func notStarted(_ failure: ChildProcess.StartFailure) -> TextFileError {
+        TextFileError("the server cannot read files at present (\(failure.reason)); try again later")
+    }
 }

@@ -1,6 +1,6 @@
 /// The content of a file or a page, without its layout.
-package struct Document: Sendable {
-    enum Block: Sendable, Equatable {
+package struct Document: Sendable, Codable {
+    enum Block: Sendable, Equatable, Codable {
         /// A lower level is a higher rank. Levels need not be consecutive.
         case heading(level: Int, StyledText)
         case paragraph(StyledText)
@@ -27,11 +27,16 @@ package struct Document: Sendable {
     private static let depthLimit = 5
 
     var blocks: [Block] = []
-    /// Sentences about what was left out.
+    /// Sentences about what was left out or is doubtful.
     package internal(set) var warnings: [String] = []
 
     /// The text without any marks, with a line for each block.
     package var plainText: String { blocks.map(\.text.plain).joined(separator: "\n") }
+
+    /// Returns the first few items, for a warning.
+    static func list(of items: [String]) -> String {
+        items.prefix(20).joined(separator: ", ") + (items.count > 20 ? " and others" : "")
+    }
 
     /// Returns a table without its empty rows and columns, or paragraphs if one row or column is left.
     static func table(_ cells: [[StyledText]], hasHeadings: Bool) -> [Block] {

@@ -1,8 +1,8 @@
 import Foundation
 
 /// A paragraph's text, with its links and bold parts.
-struct StyledText: Sendable, Equatable {
-    struct Span: Sendable, Equatable {
+struct StyledText: Sendable, Equatable, Codable {
+    struct Span: Sendable, Equatable, Codable {
         var text: String
         var link: String?
         var isBold = false

@@ -18,16 +18,18 @@ enum HTMLTree {
     /// Gumbo fails assertions when these are misnested, which would end the process. They become unknown elements.
     static let unsafeTags = ["svg", "math", "template", "select", "isindex", "frameset"]
 
-    /// Returns false, without a visit, if the HTML is over the budget.
+    /// Returns false if the HTML is over the budget, without a visit, or as soon as it is nested too deeply.
     /// - Parameter skips: leaves out an element with all its content.
     static func walk(
-        _ html: [UInt8], seconds: Double = secondsLimit, skipping skips: (String) -> Bool, visit: (Step) -> Void
+        _ html: [UInt8], seconds: Double = secondsLimit, depthLimit: Int = .max, skipping skips: (String) -> Bool,
+        visit: (Step) -> Void
     ) -> Bool {
         let bytes = withoutUnsafeTags(html)
         let arena = UnsafeMutableRawPointer.allocate(byteCount: memoryLimit, alignment: 8)
         defer { arena.deallocate() }
         guard let root = gumbo_parse_within(bytes, bytes.count, arena, memoryLimit, seconds) else { return false }
         var stack: [(node: Node, isEnd: Bool)] = [(root, false)]
+        var depth = 0
         while let (node, isEnd) = stack.popLast() {
             let type = node.pointee.type
             if type == GUMBO_NODE_TEXT || type == GUMBO_NODE_WHITESPACE { visit(.text(node.pointee.v.text.text)) }
@@ -35,6 +37,8 @@ enum HTMLTree {
             let element = node.pointee.v.element
             let tag = String(cString: gumbo_normalized_tagname(element.tag))
             guard !skips(tag) else { continue }
+            depth += isEnd ? -1 : 1
+            guard depth <= depthLimit else { return false }
             visit(isEnd ? .close(element, tag: tag) : .open(element, tag: tag))
             guard !isEnd else { continue }
             stack.append((node, true))

@@ -14,6 +14,8 @@ package struct SafeHTML: Sendable {
     }
 
     package static let quoteStyle = "margin:0 0 0 .8ex;border-left:2px solid #ccc;padding-left:1ex"
+    /// The most elements inside each other. Browsers and mail programs flatten or hang on far deeper pages.
+    package static let depthLimit = 256
     /// The attributes that hold a user's words.
     private static let wordAttributes = ["alt", "href"]
 
@@ -24,12 +26,15 @@ package struct SafeHTML: Sendable {
 
     init() {}
 
-    /// Returns nil if the HTML is over the parser's budget.
+    /// Returns nil if the HTML is over the parser's budget, or nested beyond ``depthLimit``.
     /// - Parameter keepsLayout: also keeps tables, colours and styles, which can hide text from a reader.
     package init?(_ html: String, keepsLayout: Bool) {
         var sanitizer = Sanitizer(keepsLayout: keepsLayout)
-        guard HTMLTree.walk(Array(html.utf8), skipping: Sanitizer.dropped.contains, visit: { sanitizer.take($0) })
-        else { return nil }
+        let isRead = HTMLTree.walk(Array(html.utf8), depthLimit: Self.depthLimit, skipping: Sanitizer.dropped.contains)
+        {
+            sanitizer.take($0)
+        }
+        guard isRead else { return nil }
         self = sanitizer.result
     }
 

@@ -12,10 +12,6 @@ struct DocumentImport {
     private static let formats: [String: Document.Format] = [
         "pdf": .pdf, "docx": .word, "docm": .word, "dotx": .word, "doc": .word, "rtf": .word, "odt": .word,
     ]
-    /// Each reading takes a thread, and a PDF also a process.
-    private static let readingLimit = 4
-    private static let gate = RequestGate()
-    private static let waitLimit = Duration.seconds(60)
 
     private let stem: String
     private let key: String
@@ -30,13 +26,8 @@ struct DocumentImport {
         self.format = format
     }
 
-    /// Reads a file off the caller's thread, once fewer than the limit of others are being read.
     static func read(_ bytes: [UInt8], as format: Document.Format) async throws -> Document {
-        guard
-            try await gate.enter("documents", connections: readingLimit, perMinute: nil, until: .now + waitLimit) == nil
-        else { throw TextFileError("the server is busy with other documents; try again in a minute") }
-        defer { gate.leave("documents") }
-        return try await blocking { try Document(bytes, as: format) }
+        try await FileWork.documents.run { try Document(bytes, as: format) }
     }
 
     func sections(_ call: Call, defaults: ArticleDraft, _ run: ImportRun) async throws -> [SectionArticle] {

@@ -22,6 +22,7 @@ package protocol ChannelAccount: ConfigurationKind {
     /// `message`, `email` or `social`.
     var mediaType: String { get }
     var capabilities: ChannelCapabilities { get }
+    var pictures: PictureLimits { get }
     var keywords: ConsentKeywords? { get }
     /// Whether the customer gets a response to an opt-out or opt-in, which belongs to no conversation.
     var confirmsConsent: Bool { get }
@@ -89,6 +90,7 @@ extension ChannelAccount {
     package var refusesInReceipts: Bool { false }
     package var confirmsDelivery: Bool { true }
     package var hasWebhook: Bool { false }
+    package var pictures: PictureLimits { PictureLimits() }
     package var isPolled: Bool { false }
     package var pollReach: TimeInterval? { nil }
     package var secretDestination: [String] { endpoints.values.compactMap { $0.map(OutboundClient.origin) }.sorted() }

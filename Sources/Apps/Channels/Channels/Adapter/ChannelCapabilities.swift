@@ -49,7 +49,8 @@ package struct ChannelCapabilities: APIModel {
 package struct ContentLimits: APIModel {
     package static let rules = [
         "textLength": FieldRule(note: "In Unicode code points."),
-        "fileTypes": FieldRule(note: "Content types, or patterns such as image/* and */*."),
+        "fileTypes": FieldRule(
+            note: "Content types, or patterns such as image/* and */*. With JPEG, other pictures are converted."),
         "quickReplies": FieldRule(note: "More or longer ones are sent as a numbered list."),
         "stickers": FieldRule(note: "Whether a WebP file of 512 × 512 pixels is sent as a sticker."),
     ]
@@ -77,6 +78,10 @@ package struct ContentLimits: APIModel {
         self.fileCount = fileTypes.isEmpty ? 0 : fileCount
     }
 
+    func takes(_ contentType: String) -> Bool {
+        [contentType, "\(contentType.prefix { $0 != "/" })/*", "*/*"].contains(where: fileTypes.contains)
+    }
+
     /// Returns why this content cannot be sent.
     func refusal(text: String, files: [StoredFile]) -> String? {
         let length = text.unicodeScalars.count
@@ -88,8 +93,7 @@ package struct ContentLimits: APIModel {
                 ? "This channel cannot send files." : "This channel allows \(fileCount) files at most."
         }
         for file in files {
-            let patterns = [file.contentType, "\(file.contentType.prefix { $0 != "/" })/*", "*/*"]
-            guard patterns.contains(where: fileTypes.contains) else {
+            guard takes(file.contentType) else {
                 return "This channel cannot send files of the type \(file.contentType)."
             }
             guard file.size <= fileBytes else { return "This channel allows files of up to \(fileBytes / 1_000) kB." }

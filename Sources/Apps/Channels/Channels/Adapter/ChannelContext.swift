@@ -91,9 +91,14 @@ package struct ChannelContext: Sendable {
         FileType.safeName(name).nonBlank.map { String($0.unicodeScalars.suffix(200)) } ?? "file"
     }
 
+    /// - Parameter isMasked: whether the caller has masked the cards in the content.
+    /// - Throws: a rejection for a text that cannot be checked for cards.
     package func store(
-        _ content: [UInt8], name: String, contentType: String, id: String = Signer.randomID()
+        _ given: [UInt8], name: String, contentType: String, id: String = Signer.randomID(), isMasked: Bool = false
     ) async throws -> StoredFile {
+        guard let content = isMasked ? given : try await TextFileMasking.masked(given, services) else {
+            throw ChannelFailure.rejected("The file \(TextFileMasking.objection).")
+        }
         let name = Self.storedName(name)
         return try await Attachments(services).store(
             content, name: name, type: FileType.contentType(ofReceived: content, name: name, declared: contentType),
@@ -101,7 +106,7 @@ package struct ChannelContext: Sendable {
     }
 
     package func content(of file: StoredFile) async throws -> [UInt8] {
-        guard let content = try await services.files.get(file.id) else {
+        guard let content = try await Attachments(services).content(of: file.id) else {
             throw ChannelFailure.rejected("An attached file no longer exists.")
         }
         return content

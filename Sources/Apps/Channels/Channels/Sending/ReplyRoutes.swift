@@ -136,7 +136,9 @@ struct ReplyRoutes: Sendable {
             }
         }
         options.visibility = message.visibility
-        let posted = NewMessage(message.text, from: "agent", attachments: message.files.map(Attachment.init))
+        // The transcript has the originals of the pictures that are converted.
+        let files = try await Attachments(call.services).files(reply.files, in: reader.conversation)
+        let posted = NewMessage(message.text, from: "agent", attachments: files.map(Attachment.init))
         let number = try await log.post(posted, options, clientId: reply.clientId, by: reader.user)
         call.services.hub.publish(ConversationSignal.channel.on(reader.conversation))
         return PostedReply(number: number)

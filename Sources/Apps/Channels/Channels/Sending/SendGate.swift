@@ -52,6 +52,9 @@ struct SendGate {
             message.quickReplies = []
             message.cards = []
         }
+        for (index, file) in message.files.prefix(limits.fileCount).enumerated() {
+            message.files[index] = try await context.usable(file, within: limits)
+        }
         if let reason = limits.refusal(text: message.text, files: message.files) {
             throw ChannelFailure.rejected(reason)
         }

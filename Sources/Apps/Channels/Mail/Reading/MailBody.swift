@@ -60,7 +60,7 @@ struct MailBody: APIModel {
     /// Returns nil unless the content is an image of a type that runs nothing.
     static func dataURL(ofImage content: [UInt8]) -> String? {
         let type = FileType.contentType(ofReceived: content, name: "", declared: "")
-        return type.hasPrefix("image/") ? "data:\(type);base64,\(Data(content).base64EncodedString())" : nil
+        return FileType.isWebPicture(type) ? "data:\(type);base64,\(Data(content).base64EncodedString())" : nil
     }
 
     private mutating func add(_ content: [UInt8], id: String, name: String, within remaining: inout Int) {

@@ -3,14 +3,17 @@ import CardNumbers
 import Channels
 import MailFormat
 import MessageStore
-import NIOPosix
 
 /// Removes from a mail what must not be stored. The original is rebuilt only if there is something to remove.
 extension ArrivedMail {
     /// Returns the bytes to spool. Only a mail that seems to have a card's number or code is parsed before its commit.
     /// - Parameter mailbox: the id of the mailbox whose threads the mail may continue.
     static func masked(_ bytes: [UInt8], for mailbox: String, _ services: Services) async throws -> [UInt8] {
-        guard try await NIOThreadPool.singleton.runIfActive({ RebuiltMail.mayHaveCard(bytes) }) else { return bytes }
+        let isSuspect = try await FileWork.forSize(bytes.count).run {
+            let raw = RawMail(bytes)
+            return raw.mayHaveCard || raw.mayContinueCard
+        }
+        guard isSuspect else { return bytes }
         let mail = try await ArrivedMail(bytes, now: services.now)
         let trail = try await mail.cardTrail {
             try await ConfigurationStore<Mailbox>(services).document(mailbox).map {
@@ -22,21 +25,26 @@ extension ArrivedMail {
 
     /// Returns the trail of the mail's thread. It reads nothing unless earlier mails could change the masking.
     func cardTrail(in mailbox: () async throws -> ChannelContext?) async throws -> CardTrail {
-        guard parsed.replySubject.mayAnswer, CardMask().dependsOnEarlier(parsed.newText),
+        guard parsed.replySubject.mayAnswer,
+            try await FileWork.forSize(parsed.newText.utf8.count).run({ CardMask().dependsOnEarlier(parsed.newText) }),
             let context = try await mailbox(), let account = context.account as? Mailbox,
             let thread = try await MailThreads(account, context).thread(of: parsed)
         else { return CardTrail() }
         return try await context.cardTrail(ofThread: thread)
     }
 
+    /// A mail with much text is masked in a child process. If that exceeds its limits, the long parts are withheld.
     func masked(_ services: Services, after trail: CardTrail = CardTrail()) async throws -> ArrivedMail {
-        let masked: [UInt8]? = try await NIOThreadPool.singleton.runIfActive {
-            var rebuilt = RebuiltMail(original, parsed)
-            rebuilt.mask(with: CardMask(), after: trail)
-            return rebuilt.isChanged ? rebuilt.bytes : nil
+        let masking = MailMasking(after: trail)
+        var result = try await FileWork.forSize(original.count).run {
+            masking.perform(on: original, parsed, budget: FileWork.maskedInProcess)
         }
-        guard let masked, try await services.cardMask().isEnabled else { return self }
-        return try await ArrivedMail(self, replacedBy: masked)
+        guard result.mail != nil, try await services.cardMask().isEnabled else { return self }
+        if result.isOverBudget {
+            result = try await FileWork.masking.run { try masking.performInChild(on: original) } ?? result
+        }
+        guard let masked = result.mail else { return self }
+        return try await ArrivedMail(self, replacedBy: Array(masked))
     }
 
     /// Returns the mail without the files that the virus scanner refuses, and with a note on each.

@@ -2,7 +2,6 @@ import AppCore
 import Channels
 import Foundation
 import MailFormat
-import NIOPosix
 
 /// A mail with its original bytes.
 struct ArrivedMail: Sendable {
@@ -17,7 +16,7 @@ struct ArrivedMail: Sendable {
     var parsed: ParsedMail
     /// Recognizes a repeated delivery.
     let key: String
-    /// Explains to the agent why content is missing.
+    /// Explains to the agent what was cut off or removed.
     var note: String?
     /// Set for a mail from the spool.
     var acceptedAt: Date?
@@ -28,7 +27,6 @@ struct ArrivedMail: Sendable {
         // Without an id and a date, the same words on another occasion look like a repeated delivery.
         let isAnonymous = parsed.messageId == nil && parsed.header("date") == nil
         key = isAnonymous ? "\(parsed.fingerprint)-\(Int(now.timeIntervalSince1970) / 3_600)" : parsed.fingerprint
-        if isAbridged { note = "[This email is too large or complex to show in full. The original is attached.]" }
     }
 
     /// A mail that must not reach the parser again. Only its senders are read.
@@ -48,12 +46,26 @@ struct ArrivedMail: Sendable {
             || parsed.newText.unicodeScalars.count > Self.textLimit
     }
 
+    /// Each line explains to the agent why content is missing.
+    private var notes: String? {
+        let abridged =
+            isAbridged ? "[This email is too large or complex to show in full. The original is attached.]" : nil
+        let withheld = parsed.withheld.map { part in
+            switch part {
+            case .remainder: "[A part of this email is withheld, because it could not be checked for card numbers.]"
+            case .file(let name): "[The file \(name) is withheld, because it could not be checked for card numbers.]"
+            }
+        }
+        return ([abridged, note].compactMap(\.self) + withheld).joined(separator: "\n").nonBlank
+    }
+
     var files: ArraySlice<MailAttachment> { parsed.listedFiles }
 
     /// Returns the message without its files, its thread and the marks of its sender.
     func message(to mailbox: Mailbox) -> IncomingMessage {
         let (sender, address) = parsed.customer(at: mailbox)
-        var text = [parsed.newText.storable(Self.textLimit).nonBlank, note].compactMap(\.self).joined(separator: "\n\n")
+        var text = [parsed.newText.storable(Self.textLimit).nonBlank, notes].compactMap(\.self).joined(
+            separator: "\n\n")
         if text.isEmpty, files.isEmpty { text = parsed.subject.nonBlank ?? "[This email has no text.]" }
 
         var message = IncomingMessage(externalId: key, from: address ?? "", text: text)
@@ -120,6 +132,6 @@ extension ParsedMail {
 
     /// Parses on a thread that may block.
     static func read(_ bytes: [UInt8]) async throws -> ParsedMail {
-        try await NIOThreadPool.singleton.runIfActive { ParsedMail(bytes) }
+        try await FileWork.forSize(bytes.count).run { ParsedMail(bytes) }
     }
 }

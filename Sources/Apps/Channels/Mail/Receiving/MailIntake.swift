@@ -46,13 +46,15 @@ struct MailIntake: Sendable {
         }
         if thread == nil { message.limitResponses(toWordingOf: mail.parsed, context) }
         let original = try await context.store(
-            mail.original, name: ArrivedMail.fileName, contentType: ArrivedMail.fileType)
+            mail.original, name: ArrivedMail.fileName, contentType: ArrivedMail.fileType, isMasked: true)
         message.unlistedFiles = [original.id]
         message.details["original"] = original.id
         var files: [StoredFile] = []
         do {
             for part in mail.files {
-                files.append(try await context.store(part.content(), name: part.name, contentType: part.contentType))
+                let content = part.content()
+                files.append(
+                    try await context.store(content, name: part.name, contentType: part.contentType, isMasked: true))
             }
         } catch {
             try? await discard(files + [original])

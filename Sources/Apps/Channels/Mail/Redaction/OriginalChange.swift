@@ -1,5 +1,5 @@
+import AppCore
 import MailFormat
-import NIOPosix
 import TandemSDK
 
 /// The parts to remove from a mail's original.
@@ -15,7 +15,7 @@ struct OriginalChange: Sendable {
 
     /// Returns the new original, or nil if nothing changes. It runs on a thread that may block.
     func applied(to original: [UInt8], _ parsed: ParsedMail) async throws -> [UInt8]? {
-        try await NIOThreadPool.singleton.runIfActive {
+        try await FileWork.forSize(original.count).run {
             var rebuilt = RebuiltMail(original, parsed)
             if removesText {
                 rebuilt.replaceText(with: Redaction.placeholder)

@@ -4,15 +4,14 @@ import Foundation
 import HTMLText
 import MailFormat
 import MessageStore
-import NIOPosix
 
 /// The body, the pictures and the history of a conversation's mail.
 extension MailSender {
     /// Refuses HTML with a picture that is none of the mail's images.
     func requirePictures(of message: OutgoingMessage) async throws {
         for source in try await html(of: message)?.pictures ?? [] {
-            guard message.files.contains(where: { $0.id == source.contentId && $0.contentType.hasPrefix("image/") })
-            else {
+            let file = message.files.first { PictureCopy.original(of: $0.id) == source.contentId }
+            guard file?.contentType.hasPrefix("image/") == true else {
                 throw ChannelFailure.rejected(
                     "The picture “\(source.prefix(60))” is not an image among the email's files. Insert it again.")
             }
@@ -54,7 +53,7 @@ extension MailSender {
     func adding(_ original: StoredFile, to mail: ComposedMail, isForward: Bool) async throws -> ComposedMail {
         let content = try await context.content(of: original)
         let zone = try await services.timeZone()
-        return try await NIOThreadPool.singleton.runIfActive {
+        return try await FileWork.forSize(content.count).run {
             var composed = mail
             let parsed = ParsedMail(content)
             if isForward { composed.forward(parsed, zone: zone) } else { composed.quote(parsed, zone: zone) }
@@ -75,9 +74,10 @@ extension MailSender {
         var files: [String: ComposedMail.File] = [:]
         for file in message.files {
             let content = try await context.content(of: file)
-            files[file.id] = .init(name: file.name, contentType: file.contentType, content: content)
+            files[PictureCopy.original(of: file.id)] = .init(
+                name: file.name, contentType: file.contentType, content: content)
         }
         if let html = try await html(of: message) { composed.append(html) { files.removeValue(forKey: $0) } }
-        composed.files = message.files.compactMap { files[$0.id] }
+        composed.files = message.files.compactMap { files[PictureCopy.original(of: $0.id)] }
     }
 }

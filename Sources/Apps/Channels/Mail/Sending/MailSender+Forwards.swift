@@ -3,7 +3,6 @@ import Channels
 import Foundation
 import MailFormat
 import MessageStore
-import NIOPosix
 import TandemSDK
 
 /// The content of a forward: a received mail's original, or a sent mail, which is written again from its message.
@@ -64,7 +63,7 @@ extension MailSender {
         let own = try await compose(sent.message, sent.mail, answering: nil, in: conversation, at: sent.message.time)
         let copy = try await adding(inner, to: own)
         let zone = try await services.timeZone()
-        return try await NIOThreadPool.singleton.runIfActive {
+        return try await FileWork.forSize(forwarded.size).run {
             var composed = mail
             composed.forward(ParsedMail(copy.encoded()), zone: zone)
             composed.references = [sent.mail.messageId]

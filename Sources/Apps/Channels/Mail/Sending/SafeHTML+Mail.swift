@@ -1,11 +1,11 @@
+import AppCore
 import HTMLText
-import NIOPosix
 
 extension SafeHTML {
-    static let tooComplex = "is nested too deeply to be read"
+    static let tooComplex = "is too complex to be read, or has more than \(depthLimit) elements inside each other"
 
     /// Parses on a thread that may block.
     static func read(_ html: String, keepsLayout: Bool) async throws -> SafeHTML? {
-        try await NIOThreadPool.singleton.runIfActive { SafeHTML(html, keepsLayout: keepsLayout) }
+        try await FileWork.forSize(html.utf8.count).run { SafeHTML(html, keepsLayout: keepsLayout) }
     }
 }

@@ -51,6 +51,7 @@ struct LineAccount: ChannelAccount {
     var endpoints: [String: String?] { ["apiUrl": apiUrl, "contentUrl": contentUrl] }
     var requiredSecrets: [String: String?] { ["channelSecret": channelSecret?.nonBlank] }
     var hasWebhook: Bool { true }
+    var pictures: PictureLimits { LineContent.pictures }
     var capabilities: ChannelCapabilities {
         ChannelCapabilities(
             messages: ContentLimits(

@@ -15,6 +15,7 @@ enum LineContent {
     private static let messagesPerRequest = 5
     /// A picture is its own preview, for which LINE allows this size.
     private static let previewBytes = 1_000_000
+    static let pictures = PictureLimits(types: ["image/jpeg", "image/png"], bytes: previewBytes)
     private static let previewPath = "/line/video-preview.png"
     /// A black PNG of 480 × 270 pixels.
     private static let preview =

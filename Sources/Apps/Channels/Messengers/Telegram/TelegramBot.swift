@@ -38,6 +38,7 @@ struct TelegramBot: ChannelAccount {
     var endpoints: [String: String?] { ["apiUrl": apiUrl] }
     var requiredSecrets: [String: String?] { ["token": token] }
     var defaultLimits: SendingLimits { SendingLimits(perMinute: 30 * 60) }
+    var pictures: PictureLimits { PictureLimits(types: ["image/jpeg", "image/png", "image/gif"]) }
     var isPolled: Bool { true }
     var pollReach: TimeInterval? { 86_400 }
     var capabilities: ChannelCapabilities {

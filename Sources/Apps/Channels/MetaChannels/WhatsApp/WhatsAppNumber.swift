@@ -51,6 +51,7 @@ struct WhatsAppNumber: GraphAccount, FormattingAccount {
     var defaultLimits: SendingLimits { SendingLimits(perMinute: 80 * 60) }
     var refusesInReceipts: Bool { true }
     var markup: ChatMarkup { .whatsApp }
+    var pictures: PictureLimits { PictureLimits(types: ["image/jpeg", "image/png"], bytes: Self.imageBytes) }
     var keywords: ConsentKeywords? { consentKeywords }
     var capabilities: ChannelCapabilities {
         let limits = ContentLimits(

@@ -1,7 +1,6 @@
 import AppCore
 import Database
 import FileStorage
-import Imports
 
 /// Keeps the terms of each document's name, tags and current text.
 struct DocumentIndex: Sendable {
@@ -44,7 +43,7 @@ struct DocumentIndex: Sendable {
             throw Problem.notFound("file \(source.file) of the document \(id)")
         }
         let mask = try await services.cardMask()
-        let (text, lines, terms) = try await blocking {
+        let (text, lines, terms) = try await FileWork.documents.run {
             let text = try IndexedText(content, named: DocumentName(stored: source.name)) { mask.text($0) }
             let terms = Set(([source.name] + source.tags + text.passages).flatMap(IndexedText.terms))
             return (text, text.passages.map(IndexedText.line), Array(terms))

@@ -79,7 +79,5 @@ struct Upload: Sendable {
 
 /// Runs long work outside the threads that serve requests.
 package func blocking<Value: Sendable>(_ work: @escaping @Sendable () throws -> Value) async throws -> Value {
-    try await withCheckedThrowingContinuation { continuation in
-        DispatchQueue.global().async { continuation.resume(with: Result(catching: work)) }
-    }
+    try await FileWork.imports.run(work)
 }

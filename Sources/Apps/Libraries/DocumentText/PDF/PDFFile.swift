@@ -5,8 +5,11 @@ import TextFiles
 /// Reads a PDF file with Poppler's `pdftohtml`, in a child process with limits of time, memory and output.
 struct PDFFile {
     private static let pageLimit = 1_000
-    private static let memoryLimit = 512 << 20
-    private static let outputLimit = 32 << 20
+    /// The most pages whose ruled lines are read.
+    private static let pictureLimit = 100
+    private static let limits = ChildLimits(
+        memory: DocumentReading.limits.memory, processorSeconds: DocumentReading.limits.processorSeconds,
+        output: 32 << 20)
 
     private let bytes: [UInt8]
 
@@ -33,12 +36,23 @@ struct PDFFile {
             throw TextFileError("the PDF has no text, and is probably scanned; run text recognition (OCR) on it first")
         }
         try Self.checkLetters(of: pages)
-        var document = Document(blocks: try PDFText(pages).blocks(until: .now + .seconds(Document.secondsLimit)))
+        var pictureCount = 0
+        var document = PDFText(pages).document { page in
+            pictureCount += 1
+            return pictureCount <= Self.pictureLimit ? picture(ofPage: page) : []
+        }
         if !empty.isEmpty {
-            let list = empty.prefix(20).joined(separator: ", ") + (empty.count > 20 ? " and others" : "")
-            document.warnings = ["Pages without text are left out. They may be scanned: \(list)."]
+            document.warnings.append(
+                "Pages without text are left out. They may be scanned: \(Document.list(of: empty)).")
         }
         return document
+    }
+
+    /// Returns a PGM file, or something else if the page cannot be drawn.
+    private func picture(ofPage number: Int) -> [UInt8] {
+        let page = ["-f", "\(number)", "-l", "\(number)", "-r", "\(RuledLines.pixelsPerInch)"]
+        let result = try? run("pdftoppm", page + ["-q", "-gray", "-aaVector", "no", ChildProcess.inheritedPath])
+        return result?.output ?? []
     }
 
     private static let damaged = TextFileError("the PDF is damaged or incomplete; download or export it again")
@@ -68,35 +82,20 @@ struct PDFFile {
             throw .needsPassword
         case _ where messages.contains("Copying of text"):
             throw TextFileError("the PDF is encrypted and forbids copying its text; save a copy without protection")
-        case nil where status & 0x7F != SIGSEGV:
-            throw TextFileError(
-                "the PDF is too large or complex to be read in \(Document.secondsLimit) seconds and "
-                    + "\(Self.memoryLimit >> 20) MB of memory; split it into several files")
+        case nil where status & 0x7F != SIGSEGV: throw .tooComplex
         default: throw Self.damaged
         }
     }
 
     private func run(_ program: String, _ arguments: [String]) throws(TextFileError) -> (status: Int32, output: [UInt8])
     {
-        let command =
-            [
-                "/usr/bin/nice", "/usr/bin/prlimit", "--as=\(Self.memoryLimit)", "--fsize=\(Self.outputLimit)",
-                "--core=0",
-            ]
-            // Messages go to the same file, and must not land within a line.
-            + ["/usr/bin/stdbuf", "--output=L"]
-            + ["/usr/bin/\(program)", "-l", "\(Self.pageLimit + 1)"] + arguments
+        // Messages go to the same file, and must not land within a line.
+        let command = ["/usr/bin/stdbuf", "--output=L", "/usr/bin/\(program)", "-l", "\(Self.pageLimit + 1)"]
         do {
-            let input = try ChildProcess.unnamedFile()
-            let output = try ChildProcess.unnamedFile()
-            try input.write(contentsOf: bytes)
-            let status = ChildProcess.runBlocking(
-                command, inheriting: input.fileDescriptor, output: output.fileDescriptor, seconds: Document.secondsLimit
-            )
-            try output.seek(toOffset: 0)
-            return (status, Array(try output.read(upToCount: Self.outputLimit) ?? Data()))
+            let (status, output) = try Self.limits.run(command + arguments, on: bytes)
+            return (status, Array(output))
         } catch {
-            throw TextFileError("the server cannot write a temporary file; try again later")
+            throw .notStarted(error)
         }
     }
 }

@@ -34,10 +34,35 @@ struct PDFTable {
         let size = lines[0][0].size
         let isNarrow = self.lanes[1].lowerBound - self.lanes[0].upperBound < size * 2.5
         if lines.count == 2, isNarrow, self.lanes[0].upperBound - self.lanes[0].lowerBound > size * 18 { return nil }
-        fill(with: Array(lines.joined()))
+        fill(with: Array(lines.joined())) { [lanes = self.lanes] piece in
+            lanes.firstIndex { $0.contains(piece.left) } ?? 0
+        }
         if rows.count == 1, lines.allSatisfy({ $0.count > 1 }) {
             // It was drawn column by column.
             rows = lines.map { line in self.lanes.map { lane in line.filter { lane.contains($0.left) } } }
+        }
+    }
+
+    /// - Parameter span: returns the lanes of a piece's cell.
+    init(lines: [[Piece]], lanes: [ClosedRange<Double>], span: (Piece) -> ClosedRange<Int>) {
+        lineCount = lines.count
+        self.lanes = lanes
+        fill(with: Array(lines.joined())) { span($0).lowerBound }
+        rows = rows.map { row in
+            var cells = row
+            // A heading across the whole table is written once.
+            for cell in row {
+                guard let covered = cell.first.map(span), covered.count < lanes.count else { continue }
+                for lane in covered where cells[lane].isEmpty { cells[lane] = cell }
+            }
+            return cells
+        }
+    }
+
+    /// Whether a cell has texts side by side, which may belong to different columns.
+    var isDoubtful: Bool {
+        rows.joined().contains { cell in
+            zip(cell, cell.dropFirst()).contains { $0.isLevel(with: $1) && $1.left - $0.right > $0.size }
         }
     }
 
@@ -49,11 +74,11 @@ struct PDFTable {
     }
 
     /// A row ends where the drawing returns to the left, or goes on below all its cells.
-    private mutating func fill(with pieces: [Piece]) {
+    private mutating func fill(with pieces: [Piece], by laneOf: (Piece) -> Int) {
         var previous = Int.max
         var bottom = 0.0
         for piece in pieces.sorted(by: { $0.order < $1.order }) {
-            let lane = lanes.firstIndex { $0.contains(piece.left) } ?? 0
+            let lane = laneOf(piece)
             if lane < previous || piece.top - bottom > piece.size * (lane == previous ? 0.9 : 0) {
                 if !continuesRow(piece, in: lane, bottom: bottom) { rows.append(lanes.map { _ in [] }) }
             }

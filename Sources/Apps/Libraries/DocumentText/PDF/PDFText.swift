@@ -1,5 +1,3 @@
-import TextFiles
-
 /// Turns the lines and tables of a PDF's pages into headings, paragraphs, lists and tables.
 struct PDFText {
     private typealias Piece = PDFPage.Piece
@@ -46,18 +44,24 @@ struct PDFText {
         leading = distances.isEmpty ? 1.25 : distances[distances.count / 2]
     }
 
-    consuming func blocks(until deadline: ContinuousClock.Instant) throws(TextFileError) -> [Document.Block] {
-        for page in pages {
-            guard .now < deadline else { throw .tooComplex }
-            for (index, part) in PageLayout.parts(of: page).enumerated() {
+    /// - Parameter render: returns the picture of a page, counted from 1, for ``RuledLines``.
+    consuming func document(render: @escaping (Int) -> [UInt8]) -> Document {
+        var doubtful: [String] = []
+        for (number, page) in zip(1..., pages) {
+            for (index, part) in PageLayout.parts(of: page, ruled: RuledLines { render(number) }).enumerated() {
                 switch part {
                 case .line(let line, let column): add(line, in: column, startsPage: index == 0)
-                case .table(let found): add(found, startsPage: index == 0)
+                case .table(let found):
+                    add(found, startsPage: index == 0)
+                    guard found.isDoubtful, let first = found.rows.joined().joined().first else { continue }
+                    doubtful.append("“\(first.plain.prefix(40))” on page \(number)")
                 }
             }
         }
         finish()
-        return finished
+        guard !doubtful.isEmpty else { return Document(blocks: finished) }
+        let warning = "Columns may have been joined. Check the tables that start with \(Document.list(of: doubtful))."
+        return Document(blocks: finished, warnings: [warning])
     }
 
     private mutating func add(_ line: Piece, in column: ClosedRange<Double>, startsPage: Bool) {

@@ -14,7 +14,7 @@ enum PageLayout {
     /// A fuller page, such as a map, is read line by line.
     private static let pieceLimit = 3_000
 
-    static func parts(of page: PDFPage) -> [Part] {
+    static func parts(of page: PDFPage, ruled: RuledLines) -> [Part] {
         var edges = extent(of: page.pieces)
         // A few lines may jut into the margin.
         let ends = page.pieces.map(\.right).filter { $0 > page.width * 0.75 }.sorted()
@@ -23,7 +23,7 @@ enum PageLayout {
         if edges.upperBound < page.width * 0.75 {
             edges = edges.lowerBound...max(edges.upperBound, page.width - edges.lowerBound)
         }
-        return parts(of: page.pieces, within: edges, depth: page.pieces.count > pieceLimit ? depthLimit : 0)
+        return parts(of: page.pieces, within: edges, depth: page.pieces.count > pieceLimit ? depthLimit : 0, ruled)
     }
 
     static func extent(of pieces: [Piece]) -> ClosedRange<Double> {
@@ -54,7 +54,9 @@ enum PageLayout {
         return pieces.count > 1 && full * 2 >= pieces.count && continued * 4 >= pieces.count
     }
 
-    private static func parts(of pieces: [Piece], within edges: ClosedRange<Double>, depth: Int) -> [Part] {
+    private static func parts(
+        of pieces: [Piece], within edges: ClosedRange<Double>, depth: Int, _ ruled: RuledLines
+    ) -> [Part] {
         var rows = PDFPage.rows(of: pieces)[...]
         var parts: [Part] = []
         while let row = rows.first {
@@ -65,9 +67,13 @@ enum PageLayout {
             let wider = depth < depthLimit ? lanes(adding: Array(rows.prefix(4).joined())) : []
             let startsLower = wider.count > 1 && row[0].left > wider[0].upperBound
             let band = (startsLower ? columns(startOf: rows, seed: wider) : nil) ?? columns(startOf: rows, seed: seed)
-            let table = seed.count > 1 && band == nil ? PDFTable(startOf: rows, seed: seed) : nil
+            var table: PDFTable?
+            if seed.count > 1, band == nil {
+                let guess = PDFTable(startOf: rows, seed: seed)
+                table = PDFTable(startOf: rows, ruledBy: ruled, guess: guess) ?? guess
+            }
             if let columns = band?.columns ?? table?.proseColumns {
-                parts += columns.flatMap { Self.parts(of: $0, within: extent(of: $0), depth: depth + 1) }
+                parts += columns.flatMap { Self.parts(of: $0, within: extent(of: $0), depth: depth + 1, ruled) }
             } else if let table {
                 parts.append(.table(table))
             } else {

@@ -38,7 +38,6 @@ struct WordBody {
     private var bytesBySize: [Int: Int] = [:]
     /// The font sizes of the paragraphs, by their text.
     private var sizes: [String: Int] = [:]
-    private let deadline = ContinuousClock.now + .seconds(Document.secondsLimit)
     private var hasPictures = false
 
     init(styles: WordStyles, numbering: WordNumbering, links: [String: String], notes: [Element]) {
@@ -51,7 +50,6 @@ struct WordBody {
     mutating func add(_ element: Element) throws(TextFileError) {
         blocks += blocks(of: element)
         guard byteCount <= Document.textLimit else { throw .tooMuchText }
-        guard .now < deadline else { throw .tooComplex }
     }
 
     func document() throws(TextFileError) -> Document {
@@ -87,7 +85,6 @@ struct WordBody {
     }
 
     private mutating func paragraph(_ element: Element) -> [Document.Block] {
-        guard .now < deadline else { return [] }
         var paragraph = Paragraph(styles: styles.chain(of: element), text: carried)
         carried = StyledText()
         read(element.children, link: nil, into: &paragraph)
@@ -118,7 +115,7 @@ struct WordBody {
     }
 
     private mutating func read(_ elements: [Element], link: String?, into paragraph: inout Paragraph) {
-        for element in elements where .now < deadline {
+        for element in elements {
             switch element.name {
             case "pPr", "del", "sdtPr": break
             case "sdt" where element["sdtPr"]?["showingPlcHdr"] != nil: break

@@ -26,6 +26,11 @@ struct BodyReader {
     private var remainingSignatures = 3
     private var hasBody = false
 
+    /// - Parameter limitsBody: false only where a child process bounds the memory and the time.
+    init(limitsBody: Bool) {
+        if !limitsBody { remaining = remaining.mapValues { _ in .max } }
+    }
+
     mutating func read(_ bytes: [UInt8], depth: Int = 0) -> [Section] {
         let length = ParserBudget.affordableLength(of: bytes)
         if length < bytes.count { isIncomplete = true }

@@ -38,10 +38,10 @@ package struct ParsedMail: Sendable {
     /// Blocks the thread while a child process unpacks `winmail.dat`.
     package init(_ bytes: [UInt8]) { self.init(bytes, tnefLimit: Self.tnefLimit) }
 
-    init(_ bytes: [UInt8], tnefLimit: Int) {
+    init(_ bytes: [UInt8], tnefLimit: Int, limitsBody: Bool = true) {
         GMimeLibrary.start()
         let source = MailSource(bytes)
-        var reader = BodyReader()
+        var reader = BodyReader(limitsBody: limitsBody)
         var sections = reader.read(source.bytes)
         tnefCount = reader.unpackTNEF(into: &sections, limit: tnefLimit)
         let fields = reader.header

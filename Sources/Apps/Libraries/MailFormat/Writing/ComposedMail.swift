@@ -7,7 +7,7 @@ package struct ComposedMail: Sendable {
     package struct File: Sendable {
         let name: String
         let contentType: String
-        let content: [UInt8]
+        package let content: [UInt8]
 
         package init(name: String, contentType: String, content: [UInt8]) {
             self.name = name

@@ -3,7 +3,6 @@ import Channels
 import Foundation
 import JSONDocuments
 import MailFormat
-import NIOPosix
 
 /// Sends one mail through Microsoft Graph. It goes by way of a draft, which takes large files and names the
 /// Message-ID that the recipients see.
@@ -23,7 +22,9 @@ struct GraphSubmission: Sendable {
     init(_ mailbox: Mailbox, _ context: ChannelContext) { graph = GraphMailbox(mailbox, context) }
 
     func send(_ mail: ComposedMail, to recipients: [String]) async throws -> SentPart {
-        let (content, files) = try await NIOThreadPool.singleton.runIfActive { Self.split(mail, to: recipients) }
+        let (content, files) = try await FileWork.forSize(mail.files.reduce(0) { $0 + $1.content.count }).run {
+            Self.split(mail, to: recipients)
+        }
         guard content.count <= Self.contentLimit else {
             throw ChannelFailure.rejected("Microsoft 365 takes at most 3 MB of text and HTML in one mail.")
         }

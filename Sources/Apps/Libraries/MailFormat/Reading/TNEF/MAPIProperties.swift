@@ -5,7 +5,7 @@ import Foundation
 ///
 /// The library gets one attribute at a time. On a whole file it gives up at a long subject or file name, and leaks
 /// memory for each repeated attribute.
-struct MAPIProperties: Codable {
+struct MAPIProperties: Codable, Sendable {
     enum Tag: UInt32, Codable {
         case body = 0x1000
         case compressedRTF = 0x1009
@@ -30,7 +30,7 @@ struct MAPIProperties: Codable {
 
     init() {}
 
-    /// Only the child of ``MAPIProcess`` may call this.
+    /// Only the child of ``MAPIDecoding`` may call this.
     /// - Parameter attribute: with its header and checksum.
     init(decodingInThisProcess attribute: Data) {
         let stream: [UInt8] = TNEF.signature + [1, 0] + Array(attribute)

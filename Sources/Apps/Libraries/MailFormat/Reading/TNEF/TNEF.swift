@@ -42,7 +42,7 @@ struct TNEF {
         guard let (message, files) = Self.attributes(in: bytes, fileLimit: fileLimit) else { return nil }
         charset = Self.value(message[.codePage]).map { Self.charset(ofCodePage: $0.littleEndian) }
         guard string(Self.value(message[.messageClass]))?.lowercased().contains(".note") != false else { return nil }
-        guard let lists = MAPIProcess.decode([message[.messageProperties]] + files.map { $0[.fileProperties] }),
+        guard let lists = MAPIDecoding.decode([message[.messageProperties]] + files.map { $0[.fileProperties] }),
             let properties = lists.first
         else { return nil }
         for (file, list) in zip(files, lists.dropFirst()) {

@@ -1,0 +1,54 @@
+import ChildProcesses
+import NIOCore
+import NIOPosix
+import Synchronization
+
+/// The threads that parse, convert and mask untrusted files. Each kind of work has its own, so that it delays no other.
+///
+/// Work whose memory and time are not bounded by the size of its input also needs a child process: see `FileTask`.
+package final class FileWork: Sendable {
+    /// Masking of more text than ``maskedInProcess``, in child processes.
+    package static let masking = FileWork("long texts", threads: halfOfCores, waiting: 100)
+    /// PDF and Word files, in child processes.
+    package static let documents = FileWork("documents", threads: 4, waiting: 100)
+    /// Conversions, in child processes.
+    package static let pictures = FileWork("pictures", threads: halfOfCores, waiting: 200)
+    /// Tables and web pages.
+    package static let imports = FileWork("imported files", threads: 8, waiting: 1_000)
+    /// The most bytes of text in one mail or file that are masked without a child process.
+    package static let maskedInProcess = 256 << 10
+
+    private static let small = FileWork("small files", threads: System.coreCount, waiting: 5_000)
+    private static let large = FileWork("large files", threads: halfOfCores, waiting: 1_000)
+    private static let smallLimit = 64 << 10
+    private static var halfOfCores: Int { max(2, System.coreCount / 2) }
+
+    private let subject: String
+    private let pool: NIOThreadPool
+    private let pendingLimit: Int
+    private let pending = Atomic(0)
+
+    private init(_ subject: String, threads: Int, waiting: Int) {
+        self.subject = subject
+        pool = NIOThreadPool(numberOfThreads: threads)
+        pendingLimit = threads + waiting
+        pool.start()
+    }
+
+    /// Returns the threads for parsing this many bytes within the process.
+    package static func forSize(_ bytes: Int) -> FileWork { bytes <= smallLimit ? small : large }
+
+    /// - Throws: a 503 ``Problem`` if too much work waits already, or a child process cannot run.
+    package func run<Value: Sendable>(_ work: @escaping @Sendable () throws -> Value) async throws -> Value {
+        let count = pending.add(1, ordering: .relaxed).newValue
+        defer { pending.subtract(1, ordering: .relaxed) }
+        guard count <= pendingLimit else {
+            throw Problem.unavailable("The server is busy with other \(subject). Try again in a minute.")
+        }
+        do {
+            return try await pool.runIfActive(work)
+        } catch let failure as ChildProcess.StartFailure {
+            throw Problem.unavailable("The server cannot read \(subject) at present: \(failure.reason).")
+        }
+    }
+}
