@@ -3,6 +3,7 @@
 The requests are checked against the types of OpenAI's own client.
 """
 
+import json
 from collections.abc import Callable
 from typing import get_type_hints
 
@@ -77,6 +78,12 @@ def ollama(body: Json, answer: str) -> Reply:
     return completion("", "length", reasoning=REASONING)
 
 
+def small_window(body: Json, answer: str) -> Reply:
+    """Ollama with its default of 4,096 tokens reads only the end of a longer prompt, and reports no error."""
+    tokens = len(json.dumps(body["messages"])) // 4
+    return Reply(completion(answer).body | {"usage": {"prompt_tokens": tokens if tokens <= 4096 else 2050}})
+
+
 def vllm(body: Json, answer: str) -> Reply:
     """It has a small context and no reasoning parser. The chat template opens the reasoning, and has no system role."""
     limit = body.get("max_tokens") or body.get("max_completion_tokens") or 0
@@ -112,6 +119,8 @@ class HostedModels(ModelStandIn):
             return self.replies.pop(0)
         if request.path.endswith("/embeddings") and (refusal := self.embedding_refusal(request.json["input"])):
             return refusal
+        if request.path.endswith("/chat/completions") and request.json["model"] == small_window.__name__:
+            return small_window(request.json, self._complete(request.json["messages"]))
         if request.path.endswith("/chat/completions") and (dialect := DIALECTS.get(request.json["model"])):
             return dialect(request.json, self._complete(request.json["messages"]))
         return super().serve(request)
@@ -120,7 +129,8 @@ class HostedModels(ModelStandIn):
         adapters = {path: TypeAdapter(kind) for path, kind in REQUEST_TYPES.items()}
         for request in self.requests:
             if request.path not in REQUEST_TYPES:
-                assert request.parts.keys() <= get_type_hints(TranscriptionCreateParamsNonStreaming).keys()
+                names = {name.removesuffix("[]") for name in request.parts}
+                assert names <= get_type_hints(TranscriptionCreateParamsNonStreaming).keys()
                 continue
             body = adapters[request.path].validate_python(request.json)
             # Pydantic drops unknown fields, and checks an iterable only while it is read.

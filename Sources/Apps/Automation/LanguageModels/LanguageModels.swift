@@ -10,7 +10,12 @@ package enum LanguageModels: Feature {
             let error: String?
         }
 
+        static let rules = [
+            "longPrompt": FieldRule(note: "The chat model with a prompt of the greatest length, if a short one works.")
+        ]
+
         var chat: ModelTest?
+        var longPrompt: ModelTest?
         var embeddings: ModelTest?
         var rerank: ModelTest?
         var transcription: ModelTest?
@@ -22,6 +27,8 @@ package enum LanguageModels: Feature {
     package static let permissions = [Permission.readProviders, .manageProviders]
     package static let migrations: [String] = []
 
+    private static let longPromptSeconds = 20
+
     package static func personalData(_ services: Services) -> (any PersonalData)? { nil }
 
     package static func install(in registry: inout Registry, _ services: Services) {
@@ -29,7 +36,7 @@ package enum LanguageModels: Feature {
         registry.add(providers)
         registry.routes.append(
             Route(
-                .post, "/model-providers/{id}/test", "Send a short request to each of a provider's models",
+                .post, "/model-providers/{id}/test", "Send a request to each of a provider's models",
                 access: .permission(.manageProviders)
             ) { call, user in
                 try await test(providers.document(call["id"], for: user), services)
@@ -37,18 +44,27 @@ package enum LanguageModels: Feature {
     }
 
     private static func test(_ provider: ModelProvider, _ services: Services) async -> ModelProviderTest {
-        func time(_ request: (ModelClient) async throws -> Void) async -> ModelProviderTest.ModelTest {
+        func time(
+            seconds: Int? = nil, _ request: (ModelClient) async throws -> Void
+        ) async -> ModelProviderTest.ModelTest {
             let began = ContinuousClock.now
             var failure: String?
-            var client = ModelClient(provider, services)
+            var client = ModelClient(provider, services, seconds: seconds)
             client.isTest = true
             do { try await request(client) } catch { failure = "\(error)" }
             return .init(milliseconds: Int((.now - began) / .milliseconds(1)), error: failure)
         }
         var result = ModelProviderTest()
         if provider.chatModel != nil {
-            result.chat = await time {
-                _ = try await $0.complete(rules: "Reply with one word.", input: "Hello", tokens: 200)
+            let rules = "Reply with one word."
+            result.chat = await time { _ = try await $0.complete(rules: rules, input: "Hello", tokens: 200) }
+            // A second request would exceed a limit of one a minute.
+            if result.chat?.error == nil, provider.requestsPerMinute != 1 {
+                let sentence = "The parcel left our store on Monday and has not arrived yet. "
+                let text = String(repeating: sentence, count: SummaryWriter.transcriptLength / sentence.count)
+                result.longPrompt = await time(seconds: longPromptSeconds) {
+                    _ = try await $0.complete(rules: rules, input: "\(text)\n\n\(rules)", tokens: 200)
+                }
             }
         }
         if provider.embeddingModel != nil { result.embeddings = await time { _ = try await $0.embed(["Hello"]) } }

@@ -15,6 +15,8 @@ package struct ModelClient: Sendable {
     static let textResponseLimit = 1 << 20
     /// By URL and model. It expires, because a provider can put another model behind a name.
     private static let dialects = ExpiringCache<String, ChatDialect>(lifetime: 86_400, capacity: 1_000)
+    private static let transcriptionDialects = ExpiringCache<String, TranscriptionDialect>(
+        lifetime: 86_400, capacity: 1_000)
 
     let connection: ModelConnection
     private var services: Services?
@@ -111,20 +113,19 @@ package struct ModelClient: Sendable {
         wav: [UInt8], language: String, expected: [String] = [], limit: Int = 2_000
     ) async throws -> String {
         try await using(.transcription) { model in
-            let hint = String(expected.joined(separator: ", ").prefix(400))
-            var fields = [("model", model), ("language", language)] + (hint.isEmpty ? [] : [("prompt", hint)])
+            let key = "\(provider.url) \(model)"
+            let known = Self.transcriptionDialects.value(for: key, now: Date()) ?? TranscriptionDialect(model: model)
+            var dialect = known
             while true {
                 do {
-                    return Words.cleaned(try await transcription(of: wav, fields, hiding: hint), limit: limit)
+                    let fields = dialect.fields(model: model, language: language, expected: expected)
+                    let response = try await transcription(of: wav, fields, hiding: expected.joined(separator: ", "))
+                    let next = dialect.learning(from: response)
+                    if next != known { Self.transcriptionDialects.set(next, for: key, now: Date()) }
+                    return Words.cleaned(response["text"]?.text ?? "", limit: limit)
                 } catch let failure as ModelFailure {
-                    // Some models take no prompt, or find the language by themselves.
-                    let objection = failure.objection?.lowercased() ?? ""
-                    guard let refused = fields.indices.dropFirst().last(where: { objection.contains(fields[$0].0) })
-                    else { throw failure }
-                    // A model that does not know the language would take the speech for another, usually English.
-                    let isUnknown = fields[refused].0 == "language" && language != "en" && failure.objectsToValue
-                    if isUnknown { throw failure }
-                    fields.remove(at: refused)
+                    guard let next = dialect.adapted(to: failure, language: language) else { throw failure }
+                    dialect = next
                 }
             }
         }
@@ -159,6 +160,7 @@ package struct ModelClient: Sendable {
                 dialect = next
                 continue
             }
+            try PromptSize(rules + " " + masked).requireRead(by: response)
             let reply = ChatReply(response, tokens: tokens)
             let next = reply.showsReasoning ? dialect.reasoning : dialect
             if next != known { Self.dialects.set(next, for: key, now: Date()) }
@@ -172,11 +174,11 @@ package struct ModelClient: Sendable {
 
     private func transcription(
         of wav: [UInt8], _ fields: [(String, String)], hiding data: String
-    ) async throws -> String {
+    ) async throws -> JSONValue {
         let form = FormEncoding.multipart(fields, file: wav, as: "file", name: "speech.wav", type: "audio/wav")
         return try await connection.post(
             "audio/transcriptions", form.bytes, type: form.type, limit: Self.textResponseLimit, hiding: data
-        ) { (try? JSONParser.parse($0))?["text"]?.text }
+        ) { bytes in (try? JSONParser.parse(bytes)).flatMap { $0["text"]?.text == nil ? nil : $0 } }
     }
 
     /// Returns the response's items, in the order of the texts.

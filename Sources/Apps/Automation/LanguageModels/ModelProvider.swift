@@ -23,6 +23,8 @@ package struct ModelProvider: ConfigurationKind {
     private static let defaultVoice = "alloy"
     /// Local servers take any word as a key, and hiding a short one would damage their explanations.
     private static let shortestHiddenKey = 8
+    /// The starts of the names of OpenAI's speech models: shut down on 6 January 2027, or only for its Realtime API.
+    private static let unusableOpenAISpeech = ["tts-1", "gpt-4o-mini-tts", "gpt-realtime"]
     package static let rules = [
         "name": FieldRule(.text(1...200)),
         "url": FieldRule(
@@ -32,7 +34,9 @@ package struct ModelProvider: ConfigurationKind {
         "embeddingModel": FieldRule(.text(1...200), note: "Improves search and the recognition of intents."),
         "rerankModel": FieldRule(.text(1...200), note: "Rereads the best articles of a search, through /rerank."),
         "transcriptionModel": FieldRule(.text(1...200), note: "Turns callers' speech into text."),
-        "speechModel": FieldRule(.text(1...200), note: "Speaks the prompts of calls."),
+        "speechModel": FieldRule(
+            .text(1...200),
+            note: "Speaks the prompts of calls, through /audio/speech. OpenAI has no such model any more."),
         "voice": FieldRule(.text(1...200), note: "The speech model's voice. Default: alloy."),
         "voices": FieldRule(
             title: "Language voices",
@@ -116,6 +120,16 @@ package struct ModelProvider: ConfigurationKind {
         return text.replacing(apiKey, with: "••••")
     }
 
+    package var speechProblem: FieldProblem? {
+        guard let speechModel, Self.unusableOpenAISpeech.contains(where: speechModel.hasPrefix),
+            OutboundClient.origin(of: url).contains(#/[/.]api\.openai\.com(?::443)?$/#)
+        else { return nil }
+        return FieldProblem(
+            "/speechModel",
+            "cannot be used, because OpenAI has shut down the models of /audio/speech; "
+                + "add a second provider for speech, such as Tandem's model server")
+    }
+
     package func problems(checkedWith services: Services) -> [FieldProblem] {
         var problems = services.outbound.policy.problem(ofURL: url).map { [FieldProblem("/url", $0)] } ?? []
         let models = [chatModel, embeddingModel, rerankModel, transcriptionModel, speechModel, sentimentModel]
@@ -126,6 +140,7 @@ package struct ModelProvider: ConfigurationKind {
         for (index, entry) in (voices ?? []).enumerated() where LanguageTag(entry.language) == nil {
             problems.append(FieldProblem("/voices/\(index)/language", "must be a language tag such as de or pt-BR"))
         }
+        if let speechProblem { problems.append(speechProblem) }
         if scoresSentiment == true, chatModel == nil, sentimentModel == nil {
             problems.append(FieldProblem("/scoresSentiment", "needs a chat model"))
         }

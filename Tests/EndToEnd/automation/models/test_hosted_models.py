@@ -48,7 +48,7 @@ def test_each_services_model_answers_and_summarizes_without_settings(centre, kno
         assert chat.sessions()[0]["summary"] == summary, name
 
         sent = len(hosted.requests)
-        assert (check(centre, provider), len(hosted.requests) - sent) == ([], 1), name
+        assert (check(centre, provider), len(hosted.requests) - sent) == ([], 2), name
 
     assert check(centre, hosted.speech_provider(embeddingModel="words")) == []
     hosted.check_requests()
@@ -181,6 +181,50 @@ def test_a_transcription_model_that_takes_no_language_works_at_a_url_with_a_quer
     assert hosted.requests[0].query == {"api-version": "preview"}
 
 
+def hints(request):
+    return {name: part.get_content() for name, part in request.parts.items() if name not in ("file", "model")}
+
+
+def test_a_transcription_model_gets_the_language_in_the_field_that_it_reads(centre, hosted):
+    assert check(centre, hosted.speech_provider(transcriptionModel="gpt-transcribe", speechModel=None)) == []
+    assert list(map(hints, hosted.transcribed())) == [{"languages[]": "en"}]
+
+    for name, first_reply, forms in [
+        ("refusing", error(400, "Use 'languages' instead.", "unsupported_parameter", "language"), 2),
+        ("ignoring", Reply({"text": "", "languages": [{"code": "de"}]}), 1),
+    ]:
+        provider = hosted.speech_provider(transcriptionModel=name, speechModel=None)
+        hosted.requests.clear()
+        hosted.replies = [first_reply]
+
+        assert check(centre, provider) + check(centre, provider) == []
+
+        assert list(map(hints, hosted.transcribed())) == [{"language": "en"}] + [{"languages[]": "en"}] * forms
+        hosted.check_requests()
+
+
+def test_the_test_names_a_window_that_cuts_long_prompts(centre, hosted):
+    result = centre.admin.post(f"/model-providers/{hosted.provider(chatModel='small_window')}/test")
+
+    assert "error" not in result["chat"]
+    assert "to 2050" in result["longPrompt"]["error"] and "OLLAMA_CONTEXT_LENGTH" in result["longPrompt"]["error"]
+
+
+def test_a_summary_of_a_prompt_that_the_server_has_cut_is_not_used(knowledge, hosted):
+    summary = "The customer asked about refunds."
+    hosted.reply("Transcript:", {"summary": summary})
+    provider = hosted.provider(chatModel="small_window")
+    flow = knowledge.flow(knowledge.bot(knowledgeBases=[knowledge.base()], provider=provider))
+
+    for questions, is_used in [(1, True), (30, False)]:
+        chat = knowledge.chat(flow, REFUND_QUESTION)
+        for _ in range(questions):
+            chat.say(f"{REFUND_QUESTION} " * 20)
+        chat.say("no")
+
+        assert (chat.sessions()[0]["summary"] == summary) == is_used
+
+
 def test_a_provider_gets_no_more_requests_than_its_limits(centre, hosted):
     provider = hosted.provider(requestsPerMinute=1)
     assert check(centre, provider) == []
@@ -195,7 +239,7 @@ def test_a_provider_gets_no_more_requests_than_its_limits(centre, hosted):
         refusal = check(centre, provider)
         hosted.fault = None
         assert first.result() == []
-    assert "limit of concurrent requests" in refusal[0] and len(hosted.requests) == 2
+    assert "limit of concurrent requests" in refusal[0] and hosted.prompts().count("Hello") == 2
 
 
 def test_a_bot_sends_a_table_without_its_bars(knowledge, hosted):

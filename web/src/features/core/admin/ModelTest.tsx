@@ -5,7 +5,7 @@ import type { ModelProviderTest } from "../../../shared/api/generated";
 import { Banner, Button, Section, toastError } from "../../../shared/ui";
 import { t } from "./texts";
 
-const models = ["chat", "embeddings", "rerank", "transcription", "speech", "sentiment"] as const;
+const models = ["chat", "longPrompt", "embeddings", "rerank", "transcription", "speech", "sentiment"] as const;
 
 /** Sends a request to each model of a saved provider. */
 export function ModelTest({ id }: { id: string }) {

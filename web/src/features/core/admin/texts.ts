@@ -147,9 +147,10 @@ export const t = defineTexts({
   noQueues: "There are no queues in the user’s divisions. Create one under Queues.",
 
   modelConnection: "Connection",
-  modelTestAbout: "Sends a short request to each model, with the saved settings.",
+  modelTestAbout: "Sends a request to each model, with the saved settings.",
   modelTest: "Test",
   "model.chat": "The chat model",
+  "model.longPrompt": "With a long conversation, the chat model",
   "model.embeddings": "The embedding model",
   helpSiteAddress: "Address",
   helpSiteOn: "Anyone can read the published articles here, except internal ones.",
