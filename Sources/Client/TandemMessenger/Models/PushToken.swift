@@ -11,8 +11,9 @@ public struct PushToken: Codable, Equatable, Sendable {
         PushToken(app: app, platform: "apns", token: deviceToken.map { String(format: "%02x", $0) }.joined())
     }
 
-    public static func fcm(_ registrationToken: String, app: String) -> PushToken {
-        PushToken(app: app, platform: "fcm", token: registrationToken)
+    /// - Parameter address: the Firebase installation ID that is registered with FCM, or a registration token.
+    public static func fcm(_ address: String, app: String) -> PushToken {
+        PushToken(app: app, platform: "fcm", token: address)
     }
 
     /// Returns the conversation that a notification is about, or nil if it is not Tandem's.

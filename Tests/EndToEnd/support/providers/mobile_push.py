@@ -157,7 +157,10 @@ class Fcm(JsonServer, Phones):
         has_only_texts = all(isinstance(value, str) for value in message["data"].values())
         if not has_only_texts or not re.fullmatch(r"\d+s", message["android"]["ttl"]):
             return fcm_error(400, "INVALID_ARGUMENT")
-        return self.accept(message["token"], message, fcm_error(404, "UNREGISTERED"))
+        [name] = message.keys() & {"token", "fid"}
+        if (name == "fid") != bool(re.fullmatch(r"[c-f][\w-]{21}", message[name])):
+            return fcm_error(400, "INVALID_ARGUMENT")
+        return self.accept(message[name], message, fcm_error(404, "UNREGISTERED"))
 
 
 def mobile_app(

@@ -67,6 +67,21 @@ def test_both_platforms_get_the_text_only_if_the_app_asks(centre, chat, apns, fc
     assert len(apns.provider_tokens) == len(fcm.access_tokens) == 1
 
 
+def test_firebase_reaches_a_device_by_its_installation_id_or_by_a_token(centre, chat, fcm):
+    app = mobile_app(centre, chat.deployment, fcm=fcm)
+    token, installation = register(chat.visitor, app, fcm), f"d-_{uuid.uuid4().hex[:19]}"
+    fcm.received[installation] = []
+    chat.visitor.api.put(f"/widget/devices/{uuid.uuid4().hex}", {"app": app, "platform": "fcm", "token": installation})
+    close_app(chat.visitor)
+
+    chat.reply("Your code is ready")
+
+    until(lambda: len([each for each in fcm.requests if each.path.endswith(":send")]) >= 2, "both requests")
+    sent = [each.json["message"] for each in fcm.requests if each.path.endswith(":send")]
+    assert {(each.get("fid"), each.get("token")) for each in sent} == {(installation, None), (None, token)}
+    assert fcm.wait(installation) and fcm.wait(token)
+
+
 def test_a_notification_has_no_markup_and_is_never_empty(centre, chat, fcm):
     token = register(chat.visitor, mobile_app(centre, chat.deployment, fcm=fcm, showsText=True), fcm)
     close_app(chat.visitor)

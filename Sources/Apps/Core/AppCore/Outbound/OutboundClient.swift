@@ -14,6 +14,8 @@ package final class OutboundClient: Sendable {
         package var isSafeToRepeat = true
         /// Uses HTTP/2 also without TLS, where it cannot be negotiated.
         package var needsHTTP2 = false
+        /// Only requests of the same pool share a connection. For a server that binds a connection to one account.
+        package var pool = ""
         /// Makes libcurl sign the request with AWS Signature Version 4. The path must need no percent-encoding.
         package var awsKey: (id: String, secret: String, region: String, service: String)?
 
@@ -77,8 +79,10 @@ package final class OutboundClient: Sendable {
             throw Failure(description: "\(Self.requestLimit) other outbound requests are in flight")
         }
         let origin = Self.origin(of: request.url)
-        let reused = idle.withLock { idle in idle.lastIndex { $0.origin == origin }.map { idle.remove(at: $0) } }
-        let connection = try reused ?? OutboundConnection(origin: origin, policy: policy)
+        let reused = idle.withLock { idle in
+            idle.lastIndex { $0.origin == origin && $0.pool == request.pool }.map { idle.remove(at: $0) }
+        }
+        let connection = try reused ?? OutboundConnection(origin: origin, pool: request.pool, policy: policy)
         let response = try await connection.send(request, within: timeout)
         if !Task.isCancelled { idle.withLock { $0 = $0.suffix(Self.idleLimit - 1) + [connection] } }
         return response

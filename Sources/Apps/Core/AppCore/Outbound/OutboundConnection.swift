@@ -6,11 +6,13 @@ struct OutboundConnection: Sendable {
     private static let headerLimit = 100
 
     let origin: String
+    let pool: String
     private let session: CurlSession
     private var handle: UnsafeMutableRawPointer { session.handle }
 
-    init(origin: String, policy: AddressPolicy) throws {
+    init(origin: String, pool: String, policy: AddressPolicy) throws {
         self.origin = origin
+        self.pool = pool
         session = try CurlSession(protocols: "http,https", policy: policy)
     }
 

@@ -61,6 +61,8 @@ package struct ApplePushService: AppPushService {
         ]
         var request = OutboundClient.Request("POST", "\(url)/3/device/\(token)", headers: headers, body: body.encoded)
         request.needsHTTP2 = true
+        // APNs binds a connection to the team and key of its first request, and to the apps that they had then.
+        request.pool = "\(teamID) \(keyID) \(bundleID)"
         return try await services.outbound.send(request, within: PushResult.timeout)
     }
 

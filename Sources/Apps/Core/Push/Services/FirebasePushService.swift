@@ -70,9 +70,14 @@ package struct FirebasePushService: AppPushService {
         let data: JSONValue = [
             "tandemConversation": .text(notification.conversation), "tandemUnread": .text(String(notification.unread)),
         ]
-        return [
-            "message": ["token": .text(token), "notification": shown, "data": data, "android": android, "apns": apple]
-        ]
+        let message: JSONValue = ["notification": shown, "data": data, "android": android, "apns": apple]
+        return ["message": message.setting(isInstallationID(token) ? "fid" : "token", to: .text(token))]
+    }
+
+    /// A Firebase installation ID has 22 characters, or 11 if it stems from an instance ID. A registration token has
+    /// more than a hundred.
+    private static func isInstallationID(_ address: String) -> Bool {
+        address.wholeMatch(of: /[c-f][A-Za-z0-9_\-]{10}(?:[A-Za-z0-9_\-]{11})?/) != nil
     }
 
     private static func result(of response: OutboundClient.Response) -> PushResult {
@@ -84,7 +89,7 @@ package struct FirebasePushService: AppPushService {
         let text = describe(response, of: "FCM", body)
         // INVALID_ARGUMENT also stands for a faulty message, so only one that names the token ends it.
         let isMalformed =
-            fields.contains("message.token")
+            fields.contains("message.token") || fields.contains("message.fid")
             || (code == "INVALID_ARGUMENT"
                 && body.string(at: "error", "message")?.contains("registration token") == true)
         if code == "UNREGISTERED" || isMalformed { return .deviceGone(text) }

@@ -4,7 +4,11 @@ import JSONDocuments
 struct WidgetDevice: APIModel {
     static let rules = [
         "app": FieldRule(.identifier, note: "The id of a mobile app of this deployment."),
-        "token": FieldRule(.text(1...4_096), note: "The device token of APNs in hexadecimal, or FCM's token."),
+        "token": FieldRule(
+            .text(1...4_096),
+            note:
+                "The device token of APNs in hexadecimal, or FCM's installation ID or token."
+        ),
     ]
 
     let app: String
