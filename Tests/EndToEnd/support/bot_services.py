@@ -75,6 +75,14 @@ class BotService(JsonServer):
         self.gate.set()
         super().__exit__()
 
+    def wait(self, minutes: int) -> None:
+        """Forgets the sessions that do not last for this long."""
+        if 60 * minutes >= self.memory_seconds():
+            self.sessions.clear()
+
+    def memory_seconds(self) -> int:
+        raise NotImplementedError
+
     def fields(self) -> Json:
         """Returns the fields that connect a bot to this service."""
         raise NotImplementedError
@@ -97,6 +105,12 @@ class Lex(BotService):
         self.secret = secrets.token_urlsafe(30)
         # Set for temporary credentials.
         self.token: str | None = None
+        # The session attributes that a Lambda function adds.
+        self.own_attributes: Json = {}
+        self.attributes: Json = {}
+
+    def memory_seconds(self) -> int:
+        return 300
 
     def fields(self) -> Json:
         names = {"region": "eu-west-1", "botId": "HOTELBOT01", "aliasId": "TSTALIASID", "accessKeyId": "TESTKEY1"}
@@ -114,6 +128,9 @@ class Lex(BotService):
         if fault := self._faulty(request):
             return fault
         body = self._turn(self.sessions[path["sessionId"]], request.json["text"]) | {"sessionId": path["sessionId"]}
+        # A request's attributes replace all of the session's.
+        given = request.json.get("sessionState", {}).get("sessionAttributes", self.attributes)
+        self.attributes = body["sessionState"]["sessionAttributes"] = given | self.own_attributes
         assert not ParamValidator().validate(body, self.OPERATION.output_shape).has_errors()
         slots = body["sessionState"]["intent"]["slots"]
         if body["sessionState"]["intent"]["name"] == "BookHotel":
@@ -256,6 +273,9 @@ class DialogflowES(Dialogflow):
         "queryParams": {"timeZone", "contexts", "resetContexts", "payload"},
     }
 
+    def memory_seconds(self) -> int:
+        return 20 * 60
+
     def _turn(self, session: Session, text: str | None) -> Json:
         matched = "Welcome" if text is None else session.read(text)
         name = session.intent or matched
@@ -285,8 +305,13 @@ class DialogflowCX(Dialogflow):
         "queryInput": {"text", "event", "intent", "languageCode"},
         "text": {"text"},
         "event": {"event"},
-        "queryParams": {"timeZone", "parameters", "payload", "channel"},
+        "queryParams": {"timeZone", "parameters", "payload", "channel", "sessionTtl"},
     }
+
+    def memory_seconds(self) -> int:
+        seconds = int(self.turns[-1]["queryParams"].get("sessionTtl", "1800s").removesuffix("s"))
+        assert seconds <= 86_400
+        return seconds
 
     def _turn(self, session: Session, text: str | None) -> Json:
         matched = "Welcome" if text is None else session.read(text)

@@ -33,6 +33,7 @@ package struct BotTexts: APIModel {
         ("noAnswer", \.noAnswer, CustomerText("Sorry, I do not know the answer to that.")),
         ("waiting", \.waiting, CustomerText("Take your time.")),
         ("mayHelp", \.mayHelp, CustomerText("I am not sure, but this may help:")),
+        ("startAgain", \.startAgain, CustomerText("Some time has passed, so we need to start again.")),
     ]
     package static let rules: [String: FieldRule] = [
         "confirm": FieldRule(text, note: "After a read-back of the values. Default: \(confirmation.english)"),
@@ -42,6 +43,7 @@ package struct BotTexts: APIModel {
         "noAnswer": FieldRule(text, note: "For a question in the middle of a task that no article answers."),
         "waiting": FieldRule(text, note: "For a customer who asks for a moment."),
         "mayHelp": FieldRule(text, note: "Before an article that may only be related, in the middle of a task."),
+        "startAgain": FieldRule(text, note: "For a late answer to a question that Dialogflow or Lex has forgotten."),
     ].merging(stored.map { ($0.name, FieldRule(text, standard: .text($0.text.english))) }) { own, _ in own }
 
     var question: String
@@ -64,10 +66,11 @@ package struct BotTexts: APIModel {
     var noAnswer: String?
     var waiting: String?
     var mayHelp: String?
+    var startAgain: String?
 
     /// The texts that say nothing about a customer's request.
     var routine: [String] {
         [handOver, resume, notUnderstood, unknown, invalid, cancelled, nearMiss]
-            + [whatToChange, noAnswer, waiting].compactMap(\.self)
+            + [whatToChange, noAnswer, waiting, startAgain].compactMap(\.self)
     }
 }

@@ -23,7 +23,9 @@ extension BotRunner {
         let health = turn.bot.serviceHealth(id: turn.dialog.bot, services)
         let request = turn.request
         let stored = turn.dialog.service?.sentTurn
-        try await turn.run(session: session, number: caller?.turn, zone: zone.identifier, understanding) { query in
+        try await turn.run(
+            session: session, number: caller?.turn, zone: zone.identifier, memory: service.memory, understanding
+        ) { query in
             guard let caller else { return try await service.respond(to: query, through: client) }
             return try await Self.replies.value(for: Attempt(turn: caller.turn, query: query), now: services.now) {
                 guard try await sessions.claimTurn(of: request, caller, after: stored) else {

@@ -6,6 +6,9 @@ import TextAnalysis
 
 /// Another vendor's bot, which conducts the whole dialog. An adapter only translates: ``DialogTurn`` decides.
 protocol BotService: Sendable {
+    /// The pause for which the service is sure to remember a session.
+    var memory: TimeInterval { get }
+
     /// Takes one turn, which changes the service's session.
     /// - Throws: ``BotUnderstanding/EngineFailure``.
     func respond(to query: ServiceQuery, through client: ServiceClient) async throws -> ServiceReply
@@ -48,6 +51,8 @@ struct ServiceReply: Sendable {
     var intent: String?
     var confidence: Double?
     var values: [JSONValue.Member] = []
+    /// The session's values, if the next values that the service gets would replace them all.
+    var sessionValues: [String: String]?
     var progress = Progress.collecting
     /// The slot that the messages ask for, if the service says so.
     var awaitedSlot: String?
@@ -55,6 +60,10 @@ struct ServiceReply: Sendable {
     var isIdle = false
     var endsDialog = false
     var handsOver = false
+
+    var asksQuestion: Bool {
+        awaitedSlot != nil || !options.isEmpty || messages.last?.last.map("?？؟".contains) == true
+    }
 
     /// Adds a card as a message, and its buttons as quick replies or links.
     mutating func add(card lines: [String?], buttons: [(label: String?, value: String?)]) {

@@ -11,10 +11,16 @@ struct ServiceDialog: Codable, Sendable {
     var options: [ServiceReply.Option] = []
     /// The intent and the slot of the service's open question.
     var question: [String]?
+    /// Whether the service's latest response asked for anything, also outside a task.
+    var isAsking: Bool?
     /// Whether the answer to that question may be a sensitive value.
     var isSensitive: Bool?
     /// The number of the latest turn that went to the service.
     var sentTurn: Int?
+    /// The time of that turn.
+    var sentAt: Date?
+    /// See ``ServiceReply/sessionValues``.
+    var values: [String: String]?
 }
 
 /// A turn that a service conducts. The bot keeps the count of misses, the tasks and the ways out to the flow.
@@ -27,9 +33,10 @@ extension DialogTurn {
     /// - Parameters:
     ///   - session: used if the dialog has none yet.
     ///   - number: the turn's number in the flow's run.
+    ///   - memory: the pause after which the service may have forgotten the session.
     ///   - understanding: answers from articles what the service does not understand.
     mutating func run(
-        session: String, number: Int?, zone: String, _ understanding: some Understanding,
+        session: String, number: Int?, zone: String, memory: TimeInterval, _ understanding: some Understanding,
         with send: (ServiceQuery) async throws -> ServiceReply
     ) async throws {
         readMessage()
@@ -46,16 +53,27 @@ extension DialogTurn {
         // The service cannot take a turn back, so it gets the message only when the customer has finished.
         guard request.mayContinue != true || option != nil else { return reply.isPremature = true }
         var query = ServiceQuery(session: state.session, input: input, timeZone: zone)
-        if !state.hasBegun { query.values = request.slots.mapValues { SpokenMasking.masked($0, formats: formats) } }
+        let mayBeForgotten = state.sentAt.map { context.now >= $0 + memory } ?? false
+        if !state.hasBegun || mayBeForgotten {
+            let known = request.slots.mapValues { SpokenMasking.masked($0, formats: formats) }
+            query.values = known.merging(state.values ?? [:]) { _, own in own }
+        }
         state.sentTurn = number
+        state.sentAt = context.now
         let response = concealing(try await send(query))
         let question = response.awaitedSlot.map { [response.intent ?? "", $0] }
-        let mayAnswer =
-            response.progress == .notUnderstood && !response.handsOver && !response.endsDialog && dialog.open.isEmpty
-            && !phrases.isSmallTalk(masked)
+        let isUnknown = response.progress == .notUnderstood && !response.handsOver && !response.endsDialog
+        let wasAsking = !dialog.open.isEmpty || (state.isAsking == true && dialog.question == .open)
         var isAnswered = false
-        if mayAnswer { isAnswered = try await answer(masked, with: understanding, beating: nil) }
+        if isUnknown, mayBeForgotten, wasAsking {
+            startAgain()
+            isAnswered = true
+        } else if isUnknown, dialog.open.isEmpty, !phrases.isSmallTalk(masked) {
+            isAnswered = try await answer(masked, with: understanding, beating: nil)
+        }
         if !isAnswered { try apply(response, repeatsQuestion: question != nil && question == state.question) }
+        state.values = response.sessionValues
+        state.isAsking = !isUnknown && response.asksQuestion
         state.isSensitive = asksForSensitiveValue(response)
         if case .event = input { result = nil }
         state.hasBegun = true
@@ -63,6 +81,15 @@ extension DialogTurn {
         state.options = Self.options(of: response).filter { reply.choices.contains($0.label) }
         if let task, let intent = bot[intent: task.intent] { reply.saidDates = intent.saidDates(of: task) }
         reply.saidLanguage = context.language?.tag
+    }
+
+    /// Gives up the task that the service has forgotten. The customer's answer was no miss.
+    private mutating func startAgain() {
+        if !dialog.open.isEmpty { finishTask(isComplete: false, isCancelled: true) }
+        result = .phrase
+        dialog.misses = 0
+        reply.messages = [bot.texts.startAgain].compactMap(\.self)
+        askOpenly()
     }
 
     /// Returns what to send to the service, or else takes the turn without it.

@@ -1,4 +1,5 @@
 import AppCore
+import Foundation
 import GoogleAccounts
 import JSONDocuments
 import TextAnalysis
@@ -54,9 +55,15 @@ struct DialogflowService: BotService {
     private static let context = (name: "tandem", turns: Int64(99))
     /// ES marks the slot that it asks for with a context whose name has this part.
     private static let slotMark = "_dialog_params_"
+    /// The longest session that CX allows. Its default is 30 minutes.
+    private static let sessionSeconds = 86_400
+    /// ES drops its contexts after 20 minutes. The rest allows for a turn that waited.
+    private static let contextSeconds = 15 * 60
 
     let agent: DialogflowAgent
     let key: String?
+
+    var memory: TimeInterval { TimeInterval(agent.edition == .es ? Self.contextSeconds : Self.sessionSeconds) }
 
     func respond(to query: ServiceQuery, through client: ServiceClient) async throws -> ServiceReply {
         guard let account = key.flatMap(GoogleAccount.init) else {
@@ -134,6 +141,7 @@ struct DialogflowService: BotService {
             "queryInput": input.setting("languageCode", to: isES ? nil : language),
             "queryParams": .fields([
                 "timeZone": .text(query.timeZone), "contexts": isES ? contexts : nil, "parameters": isES ? nil : values,
+                "sessionTtl": isES ? nil : .text("\(Self.sessionSeconds)s"),
             ]),
         ]
     }

@@ -1,4 +1,5 @@
 import AppCore
+import Foundation
 import JSONDocuments
 import TextAnalysis
 
@@ -38,10 +39,15 @@ struct LexService: BotService {
     private static let name = "Amazon Lex"
     /// The service refuses a longer text.
     private static let textLimit = 1_024
+    /// The most bytes of session attributes that a dialog stores.
+    private static let attributesLimit = 32 << 10
 
     let bot: LexBot
     let secret: String?
     let sessionToken: String?
+
+    /// The shortest idle session timeout that a bot can have. A response does not name the bot's own.
+    var memory: TimeInterval { 60 }
 
     func respond(to query: ServiceQuery, through client: ServiceClient) async throws -> ServiceReply {
         guard let secret else {
@@ -85,6 +91,10 @@ struct LexService: BotService {
             response.items(at: "interpretations").first { $0["intent"]?["name"] == intent["name"] }?["nluConfidence"]?[
                 "score"]?.number
         reply.values = (intent["slots"]?.members ?? []).map { .init($0.name, value(of: $0.value)) }
+        if let attributes = state["sessionAttributes"], attributes.encoded.count <= attributesLimit {
+            let texts = (attributes.members ?? []).compactMap { each in each.value.text.map { (each.name, $0) } }
+            reply.sessionValues = Dictionary(texts) { first, _ in first }
+        }
         reply.awaitedSlot = action["type"] == "ElicitSlot" ? action["slotToElicit"]?.text : nil
         reply.isIdle = action["type"] == "Close"
         let isAsking = action["type"] == "ElicitSlot" || action["type"] == "ConfirmIntent"

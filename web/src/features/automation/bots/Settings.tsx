@@ -32,6 +32,7 @@ const messages = [
   "confirm",
   "whatToChange",
   "resume",
+  "startAgain",
   "cancelled",
   "handOver",
   "failure",

@@ -201,6 +201,7 @@ export const t = defineTexts({
   "text.somethingElse": "Reject the choices",
   "text.giveUp": "Give up the task",
   "text.invalid": "Answer does not fit the slot",
+  "text.startAgain": "Dialogflow or Lex has forgotten the question",
   "text.resume": "Return to an interrupted request",
   "text.cancelled": "Request cancelled",
   "text.handOver": "Hand-over",

@@ -1,0 +1,52 @@
+"""Answers that arrive after Dialogflow or Lex would have forgotten the dialog."""
+
+import json
+
+import pytest
+
+from support.bot_services import QUESTIONS, DialogflowCX, DialogflowES, Lex, booking_flow
+from support.knowledge import QUESTION
+
+pytestmark = pytest.mark.moves_clock
+
+START_AGAIN = "Some time has passed, so we need to start again."
+
+
+def waiting_chat(stack, knowledge, service, minutes):
+    """Returns a chat whose bot asked for the day of arrival that long ago. It has no retry."""
+    flow = booking_flow(knowledge, service.bot(knowledge, retries=0), slots={"tier": "gold"}, timeoutSeconds=43_200)
+    chat = knowledge.chat(flow, "A hotel, please")
+    assert chat.say("Rome") == [QUESTIONS["CheckIn"]]
+    if isinstance(service, Lex):
+        service.own_attributes = {}
+    stack.advance(minutes=minutes)
+    service.wait(minutes)
+    return chat
+
+
+@pytest.mark.parametrize("stand_in", [DialogflowES, Lex])
+def test_a_forgotten_task_starts_again_openly_with_the_flows_values_and_costs_no_retry(stack, knowledge, stand_in):
+    with stand_in() as service:
+        chat = waiting_chat(stack, knowledge, service, minutes=40)
+
+        assert chat.say("2031-03-12") == [START_AGAIN, QUESTION]
+
+        assert '"tier": "gold"' in json.dumps(service.turns[-1])
+        assert chat.say("A hotel") == [QUESTIONS["City"]]
+
+
+def test_cx_is_asked_to_remember_the_dialog(stack, knowledge):
+    with DialogflowCX() as service:
+        chat = waiting_chat(stack, knowledge, service, minutes=40)
+
+        assert chat.say("2031-03-12") == [QUESTIONS["Nights"]]
+
+
+def test_a_dialog_that_lex_still_has_continues_with_its_own_attributes(stack, knowledge):
+    with Lex() as service:
+        service.own_attributes = {"basket": "17"}
+        chat = waiting_chat(stack, knowledge, service, minutes=3)
+
+        assert chat.say("2031-03-12") == [QUESTIONS["Nights"]]
+
+        assert service.attributes == {"tier": "gold", "basket": "17"}
