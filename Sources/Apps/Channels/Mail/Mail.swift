@@ -67,7 +67,7 @@ package enum Mail: ChannelFeature {
         ALTER TABLE mail_cursors ADD COLUMN postponed jsonb NOT NULL DEFAULT '[]',
             ADD COLUMN parsing jsonb NOT NULL DEFAULT '[]';
         """,
-        GrantStore.migration, GraphCursor.migration,
+        GrantStore.migration, GraphCursor.migration, GraphCursor.reviewMigration,
     ]
 
     package static func declare(in declarations: inout Registry.Declarations) {

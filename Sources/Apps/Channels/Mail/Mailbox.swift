@@ -5,6 +5,7 @@ import Foundation
 import HTMLText
 import JSONDocuments
 import MailFormat
+import MessageStore
 import TandemSDK
 
 /// An address that customers write to. Its mail arrives at the listeners, or is fetched by IMAP or Graph.
@@ -78,7 +79,8 @@ struct Mailbox: ChannelAccount {
     var addresses: [String] { ([address] + aliases).compactMap(Self.normalized) }
     var mediaType: String { "email" }
     var capabilities: ChannelCapabilities {
-        let content = ContentLimits(textLength: 32_768, fileTypes: ["*/*"])
+        let fileBytes = GraphSubmission.fileLimit(of: self) ?? Attachments.sizeLimit
+        let content = ContentLimits(textLength: 32_768, fileTypes: ["*/*"], fileBytes: fileBytes)
         return ChannelCapabilities(messages: content, initiation: canSend ? .always : .never)
     }
     var retryPeriod: TimeInterval { 3 * 86_400 }

@@ -170,3 +170,16 @@ def test_acknowledgements_stay_within_four_requests_and_wait_for_send_as(centre,
 
     assert sorted(mail.sent.to for mail in mailbox.expect(len(customers))) == sorted(customers)
     assert mailbox.most_at_once <= 4 and not mailbox.drafts
+
+
+@pytest.mark.parametrize("cloud", ["usGovernment", "usDefense"])
+def test_a_cloud_without_upload_sessions_refuses_a_large_file_before_the_reply_is_taken(centre, mailbox, cloud):
+    mailbox.cloud = cloud
+    agent = serve(mailbox, quoteHistory=False)
+    fitting = b"a" * 2_900_000
+
+    response = agent.try_reply("Large", [agent.upload("large.txt", b"a" * 3_500_000)])
+
+    assert response.is_client_error and "files of up to 2990 kB" in response.text
+    agent.reply("Two", [agent.upload(name, fitting) for name in ("one.txt", "two.txt")])
+    assert [mail.sent.files for mail in mailbox.expect(1)] == [[fitting, fitting]]

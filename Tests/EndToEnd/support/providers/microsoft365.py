@@ -7,8 +7,9 @@ import threading
 import time
 import uuid
 from dataclasses import dataclass
+from datetime import datetime
 from email.utils import getaddresses
-from urllib.parse import unquote
+from urllib.parse import quote, unquote, urlencode
 
 from support.channels import Sent, StandIn
 from support.json_server import Reply
@@ -55,6 +56,7 @@ class Microsoft365(StandIn):
     # Graph may return fewer than the client prefers.
     page_size = 2
     replaces_message_ids = False
+    cloud = "global"
     compose, send, write, new_customer, expect = Mail.compose, Mail.send, Mail.write, Mail.new_customer, Mail.expect
 
     def __enter__(self):
@@ -74,6 +76,7 @@ class Microsoft365(StandIn):
 
     def application(self):
         provider = {"name": "microsoft", "clientId": self.entra.client_id, "signInUrl": self.url, "graphUrl": self.url}
+        provider |= {} if self.cloud == "global" else {"cloud": self.cloud}
         return {"address": self.address, "provider": provider, "clientSecret": self.entra.client_secret}
 
     def sign_in(self, **fields):
@@ -152,7 +155,22 @@ class Microsoft365(StandIn):
         self.change(item, is_read=request.json["isRead"])
         return Reply({"id": id})
 
+    def _list(self, request, root, rest):
+        """Lists a folder without a delta."""
+        since = datetime.fromisoformat(re.fullmatch(r"receivedDateTime ge (\S+)", request.query["$filter"])[1])
+        assert request.query["$orderby"] == "receivedDateTime desc" and int(request.query["$top"]) <= 1000
+        folder, skip = rest.split("/")[1], int(request.query.get("$skip", 0))
+        found = [item for item in self.items.values() if item.folder == folder and item.received >= since.timestamp()]
+        found.sort(key=lambda item: -item.received)
+        page = {"value": [self._entry(item, folder) for item in found[skip:][: self.page_size]]}
+        if found[skip + self.page_size :]:
+            query = urlencode(request.query | {"$skip": skip + self.page_size}, quote_via=quote)
+            page["@odata.nextLink"] = f"{self.url}{root}/{rest}?{query}"
+        return Reply(page)
+
     def _folder(self, request, root, rest):
+        if rest.endswith("/messages"):
+            return self._list(request, root, rest)
         if not rest.endswith("/messages/delta"):
             name = re.fullmatch(r"displayName eq '((?:[^']|'')*)'", request.query["$filter"])[1].replace("''", "'")
             return Reply({"value": [{"id": id} for id, each in self.folders.items() if each == name]})
@@ -196,6 +214,8 @@ class Microsoft365(StandIn):
             return Reply({"id": "attachment"}, 201)
         if action == "attachments/createUploadSession":
             item = request.json["AttachmentItem"]
+            if self.cloud in ("usGovernment", "usDefense"):
+                return error(400, "BadRequest", "Resource not found for the segment 'createUploadSession'.")
             if mail.owner != user:
                 return error(403, "ErrorAccessDenied", "Access is denied. Check credentials and try again.")
             if item["size"] < UPLOAD_MINIMUM:

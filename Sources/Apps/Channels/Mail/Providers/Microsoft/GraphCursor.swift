@@ -31,6 +31,8 @@ struct GraphCursor: Decodable {
         CREATE INDEX ON mail_delta_items (mailbox, received_at);
         CREATE INDEX ON mail_delta_items (mailbox, received_at) WHERE due_at IS NOT NULL;
         """
+    static let reviewMigration =
+        "ALTER TABLE mail_deltas ADD COLUMN review_link text, ADD COLUMN reviewed_at timestamptz"
     private static let clockTolerance: TimeInterval = 300
     /// A mail that is moved into the folder arrives if it is at most this old. Its id is stored for as long.
     private static let memory: TimeInterval = 30 * 86_400
@@ -38,9 +40,13 @@ struct GraphCursor: Decodable {
     private let mailbox: String
     private let source: String
     /// Mail that was received earlier is history.
-    private let earliest: Date
+    let earliest: Date
     /// The next page or the next round. Nil lists the whole folder.
     let link: String?
+    /// The next page of the review in progress, which lists the recent mail without a delta.
+    let reviewLink: String?
+    /// The time of the last review's latest page, on Tandem's clock.
+    let reviewedAt: Date?
 
     /// Starts a new mailbox from now, and one that had IMAP or another folder from its last complete check.
     /// It must run before the IMAP cursor is deleted.
@@ -54,7 +60,8 @@ struct GraphCursor: Decodable {
             INSERT INTO mail_deltas AS old
             SELECT \(id), \(source(of: mailbox)), since, since FROM coalesce(
                 (SELECT since FROM mail_cursors WHERE mailbox = \(id)), \(Date() - clockTolerance)) AS since
-            ON CONFLICT (mailbox) DO UPDATE SET source = excluded.source, earliest = old.listed_at, link = NULL
+            ON CONFLICT (mailbox) DO UPDATE SET source = excluded.source, earliest = old.listed_at, link = NULL,
+                review_link = NULL
             WHERE old.source <> excluded.source
             """)
     }
@@ -67,15 +74,29 @@ struct GraphCursor: Decodable {
 
     /// Stores a page's mails with the link that follows it. A known mail, which has changed or moved, stays as it is.
     func add(_ mails: [(id: String, receivedAt: Date)], next: String?, _ services: Services) async throws {
-        let recent = mails.filter { $0.receivedAt >= earliest }
+        try await add(mails, setting: "link = \(next)", services)
+    }
+
+    /// Does the same for a page of the review.
+    /// - Parameter next: nil ends the review.
+    func add(reviewed mails: [(id: String, receivedAt: Date)], next: String?, _ services: Services) async throws {
+        try await add(mails, setting: "review_link = \(next), reviewed_at = \(services.now)", services)
+    }
+
+    private func add(
+        _ mails: [(id: String, receivedAt: Date)], setting position: SQL, _ services: Services
+    ) async throws {
+        // The stored bound counts: this poll may have moved it, and deleted the ids before it.
         try await services.database.query(
             """
             WITH cursor AS (
-                UPDATE mail_deltas SET link = \(next) WHERE mailbox = \(mailbox) AND source = \(source) RETURNING mailbox)
+                UPDATE mail_deltas SET \(sql: position)
+                WHERE mailbox = \(mailbox) AND source = \(source) RETURNING mailbox, earliest)
             INSERT INTO mail_delta_items (mailbox, id, received_at, due_at)
             SELECT mailbox, id, time::timestamptz, \(services.now)
-            FROM cursor, unnest(\(recent.map(\.id))::text[], \(recent.map { $0.receivedAt.ISO8601Format() })::text[])
+            FROM cursor, unnest(\(mails.map(\.id))::text[], \(mails.map { $0.receivedAt.ISO8601Format() })::text[])
                 AS listed (id, time)
+            WHERE time::timestamptz >= earliest
             ON CONFLICT DO NOTHING
             """)
     }

@@ -56,8 +56,21 @@ struct GraphMailbox: Sendable {
         return Mailbox.normalized(name) ?? name.storable(320)
     }
 
-    /// Returns the URL at which the tracking of the folder starts. The folder is a path of names, as Inbox/Support.
+    /// Returns the URL at which the tracking of the folder starts.
     func deltaStart() async throws -> String {
+        // A filter by time would end the list after 5,000 mails.
+        "\(try await folder())/messages/delta?$select=receivedDateTime"
+    }
+
+    /// Returns the URL of the first page of the folder's mail since a time, newest first.
+    func listStart(since time: Date, pageSize: Int) async throws -> String {
+        let filter = FormEncoding.escape("receivedDateTime ge \(time.ISO8601Format())")
+        return "\(try await folder())/messages?$select=receivedDateTime&$filter=\(filter)"
+            + "&$orderby=receivedDateTime%20desc&$top=\(pageSize)"
+    }
+
+    /// Returns the folder's URL. The folder is a path of names, as Inbox/Support.
+    private func folder() async throws -> String {
         let folders = "\(try await root())/mailFolders"
         var url = folders
         for name in mailbox.imapFolder.split(separator: "/") {
@@ -73,8 +86,7 @@ struct GraphMailbox: Sendable {
             }
             url = "\(folders)/\(FormEncoding.escape(id))"
         }
-        // A filter by time would end the list after 5,000 mails.
-        return "\(url)/messages/delta?$select=receivedDateTime"
+        return url
     }
 
     func test(as account: String) async throws -> String {

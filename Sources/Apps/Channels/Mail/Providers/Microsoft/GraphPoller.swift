@@ -10,6 +10,8 @@ import MailFormat
 /// Graph lists changes in no order, so a round is listed to its end before its mails are fetched, oldest first.
 struct GraphPoller {
     private static let pageSize = 200
+    private static let reviewPageSize = 500
+    private static let reviewInterval: TimeInterval = 15 * 60
     /// A poll starts no further request after this long.
     private static let timeLimit = Duration.seconds(40)
     /// The pauses double from a minute, so a mail is given up after about four hours. It holds up no other.
@@ -34,7 +36,28 @@ struct GraphPoller {
             guard .now < deadline else { return false }
             try await take(item, at: "\(root)/messages/\(FormEncoding.escape(item.id))", cursor)
         }
+        try await review(cursor)
         return true
+    }
+
+    /// Lists one page of the recent mail, if a review is due. With immutable ids a delta can miss a mail, as one that
+    /// has left the folder and returned. The next poll fetches those that are new.
+    private func review(_ cursor: GraphCursor) async throws {
+        let isDue = cursor.reviewedAt.map { services.now >= $0 + Self.reviewInterval } ?? true
+        guard isDue || cursor.reviewLink != nil else { return }
+        do {
+            let url =
+                if let link = cursor.reviewLink { link } else {
+                    try await graph.listStart(since: cursor.earliest, pageSize: Self.reviewPageSize)
+                }
+            let page = try await graph.request("GET", url).json
+            let mails = page.items(at: "value").compactMap(Self.mail)
+            try await cursor.add(reviewed: mails, next: page["@odata.nextLink"]?.text, services)
+        } catch let refusal as GraphRefusal {
+            // The link may never work again, so the next review starts anew.
+            if !refusal.isThrottled { try await cursor.add(reviewed: [], next: nil, services) }
+            throw refusal.failure
+        }
     }
 
     /// Returns whether the round is complete.

@@ -21,12 +21,22 @@ struct GraphSubmission: Sendable {
 
     init(_ mailbox: Mailbox, _ context: ChannelContext) { graph = GraphMailbox(mailbox, context) }
 
+    /// Returns the most bytes of one file in a cloud that has no upload sessions, and else nil.
+    static func fileLimit(of mailbox: Mailbox) -> Int? {
+        guard mailbox.usesGraph, let cloud = mailbox.provider?.cloud else { return nil }
+        return cloud == .usGovernment || cloud == .usDefense ? contentLimit : nil
+    }
+
     func send(_ mail: ComposedMail, to recipients: [String]) async throws -> SentPart {
         let (content, files) = try await FileWork.forSize(mail.files.reduce(0) { $0 + $1.content.count }).run {
             Self.split(mail, to: recipients)
         }
         guard content.count <= Self.contentLimit else {
             throw ChannelFailure.rejected("Microsoft 365 takes at most 3 MB of text and HTML in one mail.")
+        }
+        // A forwarded mail's files have not passed the channel's limits.
+        if let limit = Self.fileLimit(of: graph.mailbox), files.contains(where: { $0.content.count > limit }) {
+            throw ChannelFailure.rejected("Microsoft's US government clouds take files of up to \(limit / 1_000) kB.")
         }
         let isSentOnce = ChannelFailure.isSentOnce
         // Until the draft is sent, every request is safe to repeat.
