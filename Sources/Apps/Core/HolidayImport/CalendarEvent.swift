@@ -76,8 +76,8 @@ struct CalendarEvent {
         }
         let isPlain = added.isEmpty && length <= Self.longestDays.yearly * WallTime.day
         let rule = isPlain && local(start) == start.wall ? yearlyRule(from: start) : nil
-        // Google's holiday calendars also list days such as Valentine's Day.
-        let isObservance = event.texts(ICAL_DESCRIPTION_PROPERTY).first?.hasPrefix("Observance") == true
+        let description = event.properties(ICAL_DESCRIPTION_PROPERTY).first.flatMap { icalproperty_get_description($0) }
+        let isObservance = description.map { Observance.isDescribed(by: String(cString: $0)) } ?? false
         // A yearly holiday has no exceptions, so it begins after the last one.
         let lastException = days.union(moments).max()
         let yearlyStart = rule == nil ? nil : starts.first { each in lastException.map { $0 < each } ?? true }

@@ -210,3 +210,27 @@ def test_a_file_that_is_no_whole_calendar_is_refused_with_the_cause(send, conten
 def test_a_large_file_and_an_unknown_zone_are_refused(send):
     refused(send(b" " * ((2 << 20) + 1)), 413)
     refused(send(calendar(), "Moon"), 400)
+
+
+def test_googles_observances_are_recognized_in_any_language(send):
+    observances = [
+        "Observance",
+        r"Gedenktag\nUm sie auszublenden\, rufen Sie die Google Kalender-Einstellungen auf > Feiertage",
+        r"Celebración en Madrid\nPara ocultarlas\, ve a Configuración en Google Calendar > Festivos en España",
+        r"مناسبة\nلإخفاء المناسبات، انتقل إلى إعدادات تقويم Google > العطلات",
+        "Högtid\\nDölj dem i inställningarna för Google Kalender\u00a0> Helgdagar",
+        *["Journée d\u2019observance", "Ricorrenza", "Viering", "Data comemorativa", "祭日"],
+    ]
+    holidays = [
+        *["Gesetzlicher Feiertag", "祝日", "Celebración de la empresa: cerrado"],
+        r"Día festivo\nLa fecha es provisional y puede cambiar.",
+        r"Closed for training\nJoin with Google Meet <https://meet.example/abc>",
+    ]
+    texts = observances + holidays
+    events = [[f"SUMMARY:{number}", CHRISTMAS, f"DESCRIPTION:{text}"] for number, text in enumerate(texts)]
+
+    found = send(calendar(*events)).json()["holidays"]
+
+    assert {texts[int(each["name"])]: each["isObservance"] for each in found} == {
+        text: text in observances for text in texts
+    }
