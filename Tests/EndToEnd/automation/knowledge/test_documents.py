@@ -190,6 +190,18 @@ def test_word_s_fields_changes_and_plain_headings_are_understood(centre, base, l
     ]
 
 
+def test_a_word_with_furigana_is_read_without_its_reading(centre, base, load):
+    def ruby(word, reading):
+        aid = f'<w:rubyPr><w:lid w:val="ja-JP"/></w:rubyPr><w:rt>{run(reading)}</w:rt>'
+        return f"<w:r><w:ruby>{aid}<w:rubyBase>{run(word)}</w:rubyBase></w:ruby></w:r>"
+
+    text = ruby("返品", "へんぴん") + run("は三十日") + ruby("以内", "いない") + run("です。")
+
+    load("returns.docx", word(f"<w:p>{text}</w:p>")).raise_for_status()
+
+    assert list(articles(centre, base).values()) == ["返品は三十日以内です。"]
+
+
 def test_a_long_text_without_headings_is_split_between_paragraphs(centre, base, load):
     load("terms.docx", word("".join(f"<w:p>{run(text)}</w:p>" for text in SENTENCES * 10))).raise_for_status()
 

@@ -151,6 +151,8 @@ struct WordBody {
         for element in run.children where byteCount <= Document.textLimit {
             follow(element)
             guard !isHidden, fields.allSatisfy({ $0.showsResult && !$0.isContents }) else { continue }
+            // A word with a reading aid, such as furigana, has runs of its own. The aid would split it for a search.
+            if element.name == "ruby" { read(element.all("rubyBase"), link: link, into: &paragraph) }
             var text = text(of: element, boxes: &paragraph.boxes)
             if let baseline, element.name == "t" { text = baseline.written(text) }
             paragraph.text.append(text, link: link ?? fields.last?.link, isBold: isBold)
