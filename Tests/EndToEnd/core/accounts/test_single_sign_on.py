@@ -59,6 +59,16 @@ def test_people_without_access_get_a_reason_and_no_user(centre, sso):
     assert centre.admin.get("/users", q=centre.division)["items"] == []
 
 
+def test_entra_ids_proof_of_an_address_links_an_administrator_who_has_a_password(centre, sso):
+    user = centre.user("Ann", ["admin"], username=centre.email("ann"))
+    assert sso.failure(email_verified=None, xms_edov=False) == "unverifiedEmail"
+    assert sso.failure(email_verified=False, xms_edov=True) == "unverifiedEmail"
+    sso.provider.user_info = {"email": centre.email("ann")}
+    assert sso.failure(email=None, email_verified=None, xms_edov=True) == "unverifiedEmail"
+
+    assert user_id(sso.sign_in(email_verified=None, xms_edov=True)) == user.id
+
+
 def test_an_existing_user_is_linked_only_on_evidence_and_only_once(centre, sso):
     user = centre.user("Ann", ["admin"], username=centre.email("ANN"))
     user.username = centre.email("ann")

@@ -7,6 +7,8 @@ import SAML
 struct IdentityClaims {
     /// The tolerated difference between the provider's clock and ours, in seconds.
     private static let leeway: Double = 120
+    /// The claims that prove the address in `email`. Entra ID sends only the second, "email domain owner verified".
+    private static let verifications = ["email_verified", "xms_edov"]
 
     let subject: String
     private var values: JSONValue
@@ -51,13 +53,16 @@ struct IdentityClaims {
 
     func verifiedEmail(by provider: IdentityProvider) -> String? {
         // A SAML attribute of that name has no defined meaning.
-        let isVerified = provider.protocol == .openId && text("email_verified") == "true"
+        let isVerified = provider.protocol == .openId && ["true", "1"].contains(verification)
         return isVerified || provider.trustsEmail ? text("email") : nil
     }
 
+    private var verification: String? { Self.verifications.lazy.compactMap(text).first }
+
     func lacksClaims(for provider: IdentityProvider) -> Bool {
-        let wanted: [String?] = [provider.usernameClaim, provider.nameClaim, provider.agentClaim, "email_verified"]
-        return (wanted.compactMap { $0 } + provider.mappings.map(\.claim)).contains { self[$0] == nil }
+        let wanted: [String?] = [provider.usernameClaim, provider.nameClaim, provider.agentClaim]
+        return verification == nil
+            || (wanted.compactMap { $0 } + provider.mappings.map(\.claim)).contains { self[$0] == nil }
     }
 
     /// Adds the claims that the ID token lacks.
@@ -66,9 +71,12 @@ struct IdentityClaims {
             throw SignOnFailure(.invalidToken, "The UserInfo response is about another subject than the ID token.")
         }
         // An address and its verification must come from the same source.
-        if values["email"] == nil { values = values.setting("email_verified", to: nil) }
+        func unverified(_ claims: JSONValue) -> JSONValue {
+            Self.verifications.reduce(claims) { $0.setting($1, to: nil) }
+        }
+        if values["email"] == nil { values = unverified(values) }
         let isSameAddress = values["email"] == nil || values["email"] == userInfo["email"]
-        let added = isSameAddress ? userInfo : userInfo.setting("email_verified", to: nil)
+        let added = isSameAddress ? userInfo : unverified(userInfo)
         values = .object((values.members ?? []).filter { $0.value != .null } + (added.members ?? []))
     }
 
