@@ -7,6 +7,7 @@ import re
 import uuid
 from collections.abc import Callable
 from functools import partial
+from urllib.parse import quote, urlencode
 
 from support.api import Json
 from support.json_server import JsonServer, Reply, Request
@@ -156,6 +157,11 @@ class Dynamics(Vendor):
     def search(self, request: Request) -> Reply:
         parse("/api/data/v9.2/contacts", request.path)
         parse("4.0", request.headers["odata-version"])
+        if re.search(r"contains\(|endswith\(|startswith\(\w+,'[%_[-]", request.query["$filter"]):
+            message = "This query uses a leading wildcard, and is throttled."
+            return Reply({"error": {"code": "0x80048644", "message": message}}, 429)
+        if request.query["$filter"].count(" or ") >= 499 or len(urlencode(request.query, quote_via=quote)) > 32_000:
+            raise ValueError("The query has too many conditions, or its URL is too long")
         comparison = r"(\w+) eq ('(?:[^']|'')*'|\d+)"
         rows = []
         for number, (name, email, phone) in enumerate(self.people):
@@ -163,7 +169,7 @@ class Dynamics(Vendor):
             contact |= dict.fromkeys(["telephone1", "telephone2", "telephone3", "_parentcustomerid_value"])
             contact |= {"mobilephone": phone, "statecode": 0}
             condition = re.sub(
-                r"contains\((\w+),'([\d%]+)'\)", partial(self._contains, contact), request.query["$filter"]
+                r"startswith\((\w+),'([^']+)'\)", partial(self._starts_with, contact), request.query["$filter"]
             )
             if satisfies(contact, condition, comparison, lambda text: text.replace("''", "'")):
                 rows.append(
@@ -172,9 +178,10 @@ class Dynamics(Vendor):
         return Reply({"@odata.context": f"{self.url}/$metadata#contacts", "value": rows[: int(request.query["$top"])]})
 
     @staticmethod
-    def _contains(contact: Json, call: re.Match[str]) -> str:
+    def _starts_with(contact: Json, call: re.Match[str]) -> str:
         """In Dataverse, % stands for any text."""
-        return "T" if re.search(call[2].replace("%", ".*"), contact[call[1]] or "") else "F"
+        pattern = ".*".join(map(re.escape, call[2].split("%")))
+        return "T" if re.match(pattern, contact[call[1]] or "") else "F"
 
     def create(self, request: Request) -> Reply:
         parse("/api/data/v9.2/incidents", request.path)
@@ -187,6 +194,9 @@ class Dynamics(Vendor):
 
 class Zendesk(Vendor):
     token_path = "/oauth/tokens"
+    scope = ""
+    # The address of the agent whose ID is 7.
+    agent: str | None = None
 
     def token_fields(self, request: Request) -> Json:
         parse("application/json", request.headers["content-type"])
@@ -194,6 +204,7 @@ class Zendesk(Vendor):
 
     def grant(self, scope: str) -> Json:
         parse(r"((\w+:)?(read|write) ?)+", scope)
+        self.scope = scope
         return {"token_type": "bearer", "scope": scope, "expires_in": 1800}
 
     def error(self, message: str) -> Json:
@@ -212,7 +223,9 @@ class Zendesk(Vendor):
             user: Json = {"id": 35_436_000_000_000 + number, "name": name, "email": email, "phone": phone}
             has_phrase = any((user[key] or "none").startswith(value.lower().rstrip("*")) for key, value in terms)
             if has_phrase or (ending and digits(phone).endswith(ending)):
-                results.append(user | {"result_type": "user", "organization_id": 57542})
+                results.append(user | {"result_type": "user", "organization_id": 57542, "role": "end-user"})
+        if ("email", self.agent) in terms:
+            results.append({"id": 7, "name": "Agent", "email": self.agent, "phone": None, "role": "agent"})
         return Reply({"results": results, "count": len(results), "next_page": None, "previous_page": None})
 
     def create(self, request: Request) -> Reply:

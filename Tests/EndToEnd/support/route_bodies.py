@@ -64,6 +64,7 @@ def example_bodies(examples):
         "/conversations/{id}/contact": {},
         "/conversations/{id}/contact/record": {"id": "c1"},
         "/conversations/{id}/contact/suggestions": {"connector": examples.connector},
+        "/crm-connectors/{id}/agent-status": {"status": "away"},
         "/conversations/{id}/script": {"page": "start"},
         "/conversations/{id}/notes": {"text": "Hello", "clientId": uuid.uuid4().hex},
         "/conversations/{id}/read-marks": {"number": 1},

@@ -208,6 +208,8 @@ class Examples:
         needs_more |= operation.path.startswith("/history/")
         # These need account email. `insights/exports/test_report_emails.py` covers them.
         needs_more |= operation.path in ("/alert-emails/test", "/report-schedules/{id}/send")
+        # This needs a CRM. `desktop/crm/test_crm_panel.py` covers it.
+        needs_more |= operation.path == "/crm-connectors/{id}/agent-status"
         needs_floor_2 = operation.path.startswith("/erased-customers/")
         return not (is_other_account or needs_more or needs_floor_2)
 

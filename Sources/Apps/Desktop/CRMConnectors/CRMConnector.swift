@@ -39,6 +39,7 @@ struct CRMConnector: ConfigurationKind {
         "findByPhone": action("Find a contact by phone"), "findByEmail": action("Find a contact by email"),
         "findEntry": action("Find a log entry"), "createEntry": action("Create a log entry"),
         "updateEntry": action("Update a log entry"),
+        "findAgent": action("Find an agent by email"), "setStatus": action("Set an agent's status"),
     ]
 
     let name: String
@@ -56,6 +57,8 @@ struct CRMConnector: ConfigurationKind {
     let findEntry: String?
     let createEntry: String?
     let updateEntry: String?
+    let findAgent: String?
+    let setStatus: String?
 
     var crmOrigin: String { AllowedOrigin(crmUrl)?.serialized ?? "" }
     var panelOrigin: String { AllowedOrigin(panelUrl)?.serialized ?? "" }
@@ -82,11 +85,15 @@ struct CRMConnector: ConfigurationKind {
         let actions: [(field: String, id: String?, output: String)] = [
             ("findByPhone", findByPhone, "matches"), ("findByEmail", findByEmail, "matches"),
             ("findEntry", findEntry, "id"), ("createEntry", createEntry, "id"), ("updateEntry", updateEntry, ""),
+            ("findAgent", findAgent, "id"), ("setStatus", setStatus, ""),
         ]
         for (field, id, output) in actions {
             guard let id else {
-                let isNeeded = !queues.isEmpty && output == "id"
-                if isNeeded { problems.append(FieldProblem("/\(field)", "is required to log the queues")) }
+                if field == "findAgent" {
+                    if setStatus != nil { problems.append(FieldProblem("/findAgent", "is required to set the status")) }
+                } else if !queues.isEmpty, output == "id" {
+                    problems.append(FieldProblem("/\(field)", "is required to log the queues"))
+                }
                 continue
             }
             guard let contract = try await DataActionRunner(services).contract(of: id, from: division) else {

@@ -5,7 +5,7 @@ import Desktop
 import JSONDocuments
 import TandemSDK
 
-/// The search for a contact, for agents, and the log, for administrators.
+/// The search for a contact and the status in the CRM, for agents, and the log, for administrators.
 struct ConnectorRoutes: Sendable {
     private struct ContactSearchRequest: APIModel {
         static let rules = ["connector": FieldRule(.identifier)]
@@ -44,6 +44,9 @@ struct ConnectorRoutes: Sendable {
             Route(
                 .put, "/conversations/{id}/contact/record", "Name the CRM record that a conversation is about",
                 access: agent, handler: link),
+            Route(
+                .put, "/crm-connectors/{id}/agent-status", "Set your own status in the CRM",
+                access: .permission(.useDesktop), handler: setStatus),
             Route(
                 .get, "/crm-connectors/{id}/entries", "List a CRM connector's log entries, newest first", access: admin,
                 query: [state] + Route.paging
@@ -86,6 +89,14 @@ struct ConnectorRoutes: Sendable {
         } catch is ContactSearch.Inconclusive {
             throw Problem.conflict("Too many contacts are similar. Search for the customer in the CRM.")
         }
+    }
+
+    @Sendable private func setStatus(_ call: Call, _ user: Principal, _ status: AgentStatus) async throws -> NoContent {
+        guard call["id"].isIdentifier, let connector = try await connectors.document(call["id"]),
+            user.sees(connector.division)
+        else { throw Problem.notFound("such CRM connector") }
+        try await status.set(for: user, through: connector, services)
+        return NoContent()
     }
 
     @Sendable private func link(_: Call, _ reader: ConversationReader, _ record: CRMRecord) async throws -> NoContent {

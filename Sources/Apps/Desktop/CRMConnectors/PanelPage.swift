@@ -36,6 +36,7 @@ struct PanelPage {
             "connector": .text(id), "vendor": .text(connector.vendor.rawValue), "crm": .text(connector.crmOrigin),
             "script": .text(connector.script), "tandem": .text(tandem), "desktop": .text(connector.desktop),
             "queues": .list(connector.queues.map(JSONValue.text)), "syncsPresence": .flag(connector.syncsPresence),
+            "serverSetsStatus": .flag(connector.setStatus != nil),
         ]
         return """
             <!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">

@@ -21,12 +21,12 @@ extension Function {
             let letters: ClosedRange<UInt8> = self == .lowerAscii ? 0x41...0x5A : 0x61...0x7A
             let bytes = try arguments.text(0).utf8.map { letters.contains($0) ? $0 ^ 0x20 : $0 }
             return .string(String(decoding: bytes, as: UTF8.self))
-        case .phoneSpellings:
+        case .phoneSpellings, .phonePatterns:
             try budget.spend(WrittenPhone.steps)
             guard let phone = WrittenPhone(try arguments.text(0)) else {
-                throw OperationError("phoneSpellings() needs a phone number")
+                throw OperationError("\(rawValue)() needs a phone number")
             }
-            return .list(Value.Items(phone.spellings.map(Value.string)))
+            return .list(Value.Items((self == .phonePatterns ? phone.patterns : phone.spellings).map(Value.string)))
         case .isSamePhone:
             try budget.spend(WrittenPhone.steps)
             let other = WrittenPhone(try arguments.text(1))

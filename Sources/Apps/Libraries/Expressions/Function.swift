@@ -5,7 +5,7 @@ enum Function: String, CaseIterable {
     case size, hasValue, join
     case int, double, string, bool, timestamp, duration
     case contains, startsWith, endsWith, matches, lowerAscii, upperAscii, trim, replace, split, substring, indexOf
-    case phoneSpellings, isSamePhone
+    case phoneSpellings, phonePatterns, isSamePhone
     case getFullYear, getMonth, getDate, getDayOfMonth, getDayOfWeek, getDayOfYear
     case getHours, getMinutes, getSeconds, getMilliseconds
 

@@ -116,7 +116,7 @@ extension Function {
         case .split: ([.string, .string, .int], .list(of: .string))
         case .substring: ([.string, .int, .int], .string)
         case .indexOf: ([.string, .string, .int], .int)
-        case .phoneSpellings: ([.string], .list(of: .string))
+        case .phoneSpellings, .phonePatterns: ([.string], .list(of: .string))
         case .getHours, .getMinutes, .getSeconds, .getMilliseconds:
             ([operands == 1 ? [.timestamp, .duration] : .timestamp, .string], .int)
         case .getFullYear, .getMonth, .getDate, .getDayOfMonth, .getDayOfWeek, .getDayOfYear:

@@ -9,6 +9,18 @@ struct WrittenPhone {
     private static let characterLimit = 100
     /// The prefixes that most countries and North America dial before a country code.
     private static let exitCodes = ["00", "011"]
+    /// The usual beginnings of a written number. C is the country code, T the national prefix, and A and B are the
+    /// first two digits after it. The last row is for area codes of one digit.
+    private static let beginnings = [
+        "+CAB", "+C AB", "+C-AB", "+C.AB", "+C (AB", "+C(AB", "+C (T)", "+C(T)", "+C (TAB", "+C TAB", "+CTAB", "(+C",
+        "00CAB", "00C AB", "00C (", "011C", "011 C", "CAB", "C AB", "C-AB", "C.AB", "C (AB",
+        "AB", "(AB", "TAB", "(TAB", "T AB", "T (AB",
+        "+CA ", "+C A ", "+C A-", "+C-A-", "+C (A)", "00C A ", "TA ", "TA-", "TA.", "TA/", "(TA)",
+    ]
+    private static let labels = ["Tel", "Mob", "Ph", "Cell"]
+    /// The last digits, which a pattern names.
+    private static let endingLength = 6
+    private static let patternLimit = 70
 
     private let digits: String
     private let hasPlus: Bool
@@ -35,6 +47,32 @@ struct WrittenPhone {
         let international = ([number.e164] + number.otherSpellings).map { String($0.dropFirst()) }
         return international.map { String($0.dropFirst(number.callingCode.count)) } + international
             + Self.exitCodes.flatMap { code in international.map { code + $0 } }
+    }
+
+    /// The patterns of SQL's `LIKE` whose matches start a written form of the number. None starts with a wildcard, so
+    /// that an index can serve them. They contain no quotes.
+    var patterns: [String] {
+        let all = spellings
+        let bare = all[0]
+        let nationals = number.map { all.prefix(1 + $0.otherSpellings.count) } ?? all[...]
+        // A national spelling either adds a prefix, or is another form of the number.
+        let prefixes = nationals.dropFirst().filter { $0.hasSuffix(bare) }.map { String($0.dropLast(bare.count)) }
+        let forms = [bare] + nationals.filter { !$0.hasSuffix(bare) }
+        var starts = Self.labels + (number == nil ? ["+", "00"] : [])
+        for form in forms {
+            for prefix in prefixes.isEmpty ? ["0"] : prefixes {
+                let parts: [Character: String] = [
+                    "C": number?.callingCode ?? "", "T": prefix, "A": String(form.prefix(1)),
+                    "B": String(form.dropFirst().prefix(1)),
+                ]
+                starts += Self.beginnings.filter { number != nil || !$0.contains("C") }.map { beginning in
+                    beginning.map { parts[$0] ?? String($0) }.joined()
+                }
+            }
+        }
+        let ending = bare.dropFirst(2).suffix(Self.endingLength).map { "%\($0)" }.joined()
+        var known: Set<String> = []
+        return starts.filter { known.insert($0).inserted }.prefix(Self.patternLimit).map { $0 + ending }
     }
 
     /// A number without a country code can be of any country.

@@ -102,7 +102,7 @@ struct ExpressionTypeTests {
             _.map(text,_) \
             _.map(order,_,_) size(_) int(_) double(_) string(_) bool(_) timestamp(_) duration(_) _.join() _.join(_) \
             _.contains(_) _.matches(_) _.trim() _.split(_) _.substring(_) _.indexOf(_,_) _.replace(_,_) _.getHours() \
-            _.getHours(_) _.getDate() _.isSamePhone(_) _.phoneSpellings()
+            _.getHours(_) _.getDate() _.isSamePhone(_) _.phoneSpellings() _.phonePatterns()
             """.split(separator: " ").map(String.init)
         let form = (operators + operators + others).randomElement(using: &random) ?? ""
         return form.replacing("exists_one", with: "exists#one").map { character in

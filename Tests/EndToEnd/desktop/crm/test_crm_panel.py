@@ -6,6 +6,7 @@ import httpx
 import pytest
 from playwright.sync_api import expect
 
+from support.api import refused
 from support.app_language import translated
 from support.crm_vendors import PEOPLE
 from support.crms.connector import Connector, CrmPage, start_chat, wrap_up
@@ -31,7 +32,22 @@ def shop(centre, stand_in):
     queue = centre.queue(wrapUpCodes=[code])
     ann = centre.agent("Ann Lee", queue)
     with stand_in() as crm, Connector(centre, crm, queue) as connector:
+        if stand_in is Zendesk:
+            crm.agent = give_address(centre, ann)
         yield SimpleNamespace(crm=crm, connector=connector, queue=queue, ann=ann, code=code)
+
+
+def give_address(centre, user):
+    address, path = centre.email(user.id), f"/users/{user.id}"
+    stored = centre.admin.get(path)
+    centre.admin.put(
+        path, {key: stored[key] for key in ("username", "name", "roles", "divisions")} | {"email": address}
+    )
+    return address
+
+
+def presences_set(shop, crm):
+    return shop.crm.statuses_set if isinstance(shop.crm, Zendesk) else crm.value("presencesSet")
 
 
 def on_queue(people, shop):
@@ -106,13 +122,13 @@ def test_presence_follows_in_both_directions_without_an_echo(centre, people, sho
         return agent["presence"], agent["onQueue"]
 
     def wait_for_crm(text):
-        until(lambda: crm.value("presencesSet")[-1:] == [text], f"the CRM to show {text}")
+        until(lambda: presences_set(shop, crm)[-1:] == [text], f"the CRM to show {text}")
 
     crm = on_queue(people, shop)
     wait_for_crm("Available")
     shop.ann.api.put(f"/agents/{shop.ann.id}/presence", {"presence": "meal", "onQueue": False})
     wait_for_crm("Away")
-    writes, sent = len(crm.value("presencesSet")), []
+    writes, sent = len(presences_set(shop, crm)), []
     crm.page.on("request", lambda request: request.url.endswith("/presence") and sent.append(request.post_data_json))
     assert in_tandem() == ("meal", False)
 
@@ -123,7 +139,43 @@ def test_presence_follows_in_both_directions_without_an_echo(centre, people, sho
 
     assert [each["presence"] for each in sent] == ["available", "offline"]
     # ServiceNow's indicator shows every change.
-    assert stand_in is ServiceNow or len(crm.value("presencesSet")) == writes
+    assert stand_in is ServiceNow or len(presences_set(shop, crm)) == writes
+
+
+@pytest.mark.parametrize("stand_in", [Zendesk])
+def test_an_agent_sets_only_their_own_status_in_zendesk(centre, other_centre, shop):
+    path, body = f"{shop.connector.path}/agent-status", {"status": "available"}
+    bob = centre.agent("Bob Ray", shop.queue)
+    address = give_address(centre, bob)
+    shop.crm.people.append(("Bob as a customer", address, None))
+
+    assert f"no agent with the address {address}" in bob.api.request("PUT", path, body).json()["detail"]
+    refused(other_centre.agent("Outsider").api.request("PUT", path, body), 404)
+    assert shop.crm.statuses_set == []
+
+    shop.ann.api.put(path, body)
+    assert shop.crm.statuses_set == ["Available"]
+
+
+@pytest.mark.parametrize("stand_in", [Zendesk])
+def test_a_zendesk_connector_without_actions_for_the_status_names_them_at_a_refusal(people, shop):
+    shop.connector.configure(findAgent=None, setStatus=None)
+
+    crm = on_queue(people, shop)
+
+    expect(crm.panel.get_by_role("alert")).to_contain_text("give the connector its actions for the status")
+
+
+@pytest.mark.parametrize("stand_in", [Salesforce, Dynamics, Zendesk])
+def test_records_open_although_the_crm_refuses_an_agent_its_options(centre, people, shop):
+    shop.crm.panel += "&refusesOptions"
+    crm = on_queue(people, shop)
+    assert "not connected" not in crm.panel.locator("body").inner_text()
+
+    start_chat(centre, shop.queue, {"crmId": shop.crm.contact_id(1)})
+    crm.accept()
+
+    expect(crm.record).to_have_text(shop.crm.contact_id(1))
 
 
 @pytest.mark.parametrize("stand_in", [Zendesk])
@@ -171,7 +223,7 @@ def test_presence_works_after_zendesk_failed_while_the_panel_loaded(people, shop
 
     crm = on_queue(people, shop)
 
-    until_equal(lambda: crm.value("presencesSet")[-1:], ["Available"])
+    until_equal(lambda: presences_set(shop, crm)[-1:], ["Available"])
 
 
 def test_a_slow_search_does_not_cover_the_record_of_a_later_customer(centre, people, shop):

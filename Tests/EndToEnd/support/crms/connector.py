@@ -61,6 +61,8 @@ class Connector:
             document.pop("id", None)
             return centre.create(kind, **document | fields, division=centre.division)
 
+        if crm.name == "zendesk":
+            template["integrations"][0]["scope"] = "read write"
         integration = create("integrations", template["integrations"][0], username="client", secret=crm.secret)
         actions = dict(zip(["findByEmail", "findByPhone"], template["dataActions"], strict=False))
         actions |= json.loads((WEB / f"features/core/admin/crm/logActions/{crm.name}.json").read_text())

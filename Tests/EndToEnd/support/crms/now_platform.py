@@ -11,10 +11,11 @@ from xml.etree import ElementTree
 import httpx
 
 from support.api import Json
-from support.crms.servers import HERE, ServiceNow
+from support.crms.servers import HERE, ServiceNow, is_in_manual
 from support.json_server import Reply, Request
 
 INTEGRATION_USER = "tandem.integration"
+BASIC_ROLE, AWA_ROLE = "snc_basic_auth_api_access", "awa_integration_user"
 
 
 def read_update_set(text: str) -> list[tuple[str, dict[str, str]]]:
@@ -38,6 +39,8 @@ class NowPlatform(ServiceNow):
         self.tables: dict[str, dict[str, Json]] = {}
         self.properties = {"glide.servlet.uri": f"{self.url}/"}
         self.errors: list[str] = []
+        # Of the integration's user. The restriction of Basic authentication is enforced.
+        self.roles = set(filter(is_in_manual, [BASIC_ROLE, AWA_ROLE]))
         self.states = {name: self.write("awa_presence_state", name=name) for name in ("Available", "Away", "Offline")}
 
     def commit(self, update_set: str, **properties: str) -> None:
@@ -108,8 +111,10 @@ class NowPlatform(ServiceNow):
         if not request.path.startswith("/api/now/awa/"):
             return super().respond(request)
         credentials = base64.b64encode(f"{INTEGRATION_USER}:{self.secret}".encode()).decode()
-        if request.headers.get("authorization") != f"Basic {credentials}":
+        if request.headers.get("authorization") != f"Basic {credentials}" or BASIC_ROLE not in self.roles:
             return Reply(self.error("User Not Authenticated"), 401)
+        if AWA_ROLE not in self.roles:
+            return Reply(self.error("User Not Authorized"), 403)
         return self._assignment_api(f"{request.method} {request.path.removeprefix('/api/now/awa')}", request.json)
 
     def _assignment_api(self, route: str, body: Json) -> Reply:

@@ -19,8 +19,9 @@ function salesforce() {
         done(callback);
       },
       enableClickToDial({ callback }) {
-        isEnabled = true;
-        done(callback);
+        isEnabled = !location.search.includes("refusesOptions");
+        if (isEnabled) done(callback);
+        else callback({ success: false, returnValue: null, errors: [{ description: "Insufficient privileges" }] });
       },
       onClickToDial({ listener }) {
         hear("click", ({ number, contact }) => isEnabled && listener({ number, recordId: contact, objectType: "Contact" }));
@@ -32,19 +33,19 @@ function salesforce() {
 function dynamics() {
   const { cifid, crmurl } = document.currentScript.dataset;
   if (cifid !== "CIFMainLibrary" || crmurl !== location.ancestorOrigins[0]) return;
-  let isEnabled = false;
   const events = {
     onclicktoact: (handle) =>
       hear("click", ({ number: value, contact }) => {
         const entityId = `{${contact.toUpperCase()}}`;
-        if (isEnabled) handle({ value, name: "mobilephone", format: "phone", entityLogicalName: "contact", entityId });
+        handle({ value, name: "mobilephone", format: "phone", entityLogicalName: "contact", entityId });
       }),
     onPresenceChange: (handle) =>
       hear("presence", (text) => handle({ presenceInfo: { basePresenceStatus: text.toUpperCase(), presenceText: text } })),
   };
   const framework = {
     addHandler: (name, handler) => events[name]((data) => handler(JSON.stringify(data))),
-    setClickToAct: async (value) => void (isEnabled = value),
+    // An agent may not write channel providers. The provider's own record turns the clicks on.
+    setClickToAct: () => Promise.reject(new Error("The user is missing a privilege for msdyn_channelprovider")),
     setMode: async (mode) => mode === 1 && tell("show"),
     async openForm(options, parameters = "{}") {
       const { entityName, entityId } = JSON.parse(options);
@@ -63,15 +64,17 @@ function dynamics() {
 
 function zendesk() {
   const query = new URLSearchParams(location.search);
-  const names = { 2: "Offline", 3: "Available", 4: "Away" };
-  let status = "Offline";
   let failures = Number(query.get("failures"));
-  hear("presence", (text) => (status = text));
+  // The server holds the status, which the page's own switcher sets.
+  const crm = (path, options) => fetch(query.get("origin") + path, options);
+  let switched;
+  hear("presence", (text) => (switched = crm(`/switcher?status=${text}`)));
   const client = (guid) => ({
     context: async () => ({ location: guid }),
     instance: client,
     get: async (path) => ({ [path]: { currentUser: { id: 7 }, instances: { top_bar: { location: "top_bar" } } }[path] }),
     async invoke(action, first, second) {
+      if (action === "resize" && query.has("refusesOptions")) throw new Error("Not allowed");
       if (action === "routeTo") tell("open", second === "new" ? `new ${first}` : first === "user" && second);
       if (action === "popover" || (action === "preloadPane" && guid === "top_bar")) tell("show");
     },
@@ -79,11 +82,13 @@ function zendesk() {
       if (event === "voice.dialout") hear("click", ({ number, contact }) => handler({ number, userId: +contact }));
       if (event === "pane.activated") hear("presence", handler);
     },
-    async request({ url, type = "GET", data }) {
+    // The signed-in user is an ordinary agent, who may only read.
+    async request({ url, type = "GET" }) {
       if (failures-- > 0) throw { status: 503 };
-      if (`${type} ${url}` === "PUT /api/v2/agent_availabilities/agent_statuses/agents/7") {
-        tell("setPresence", (status = names[JSON.parse(data).id]));
-      } else if (`${type} ${url}` !== "GET /api/v2/agent_availabilities/7") throw { status: 404 };
+      if (type !== "GET") throw { status: 403 };
+      if (url !== "/api/v2/agent_availabilities/7") throw { status: 404 };
+      await switched;
+      const status = await (await crm("/switcher")).json();
       return { data: { attributes: { agent_status: { name: status === "Available" ? "online" : status.toLowerCase() } } } };
     },
   });

@@ -9,8 +9,14 @@ from support import crm_vendors
 from support.api import Json
 from support.crm_vendors import Vendor, parse
 from support.json_server import Reply, Request
+from support.processes import ROOT
 
 HERE = Path(__file__).parent
+
+
+def is_in_manual(name: str) -> bool:
+    """A stand-in has only the roles and properties that the manual tells its administrator to set."""
+    return f"`{name}`" in (ROOT / "docs/administrator/crm-connectors.md").read_text()
 
 
 @dataclass
@@ -129,6 +135,28 @@ class Zendesk(App, crm_vendors.Zendesk):
     script_path = "/zaf_sdk.min.js"
     log_path = r"/api/v2/tickets(/(?P<id>\d+))?\.json"
 
+    def __init__(self) -> None:
+        super().__init__()
+        # Those of the signed-in agent, whose ID is 7. `statuses_set` has the changes through the API.
+        self.status = "Offline"
+        self.statuses_set: list[str] = []
+
+    def respond(self, request: Request) -> Reply:
+        if request.path == "/switcher":
+            self.status = request.query.get("status", self.status)
+            return Reply(self.status, headers={"Access-Control-Allow-Origin": "*"})
+        return super().respond(request)
+
+    def create(self, request: Request) -> Reply:
+        if not request.path.startswith("/api/v2/agent_availabilities/"):
+            return super().create(request)
+        if "write" not in self.scope.split():
+            return Reply({"error": "Forbidden", "description": "You are missing the required scopes: write"}, 403)
+        parse("PUT /api/v2/agent_availabilities/agent_statuses/agents/7", f"{request.method} {request.path}")
+        self.status = {2: "Offline", 3: "Available", 4: "Away"}[request.json["id"]]
+        self.statuses_set.append(self.status)
+        return Reply({"data": {"id": "7"}})
+
     def contact_id(self, number: int) -> str:
         return str(35_436_000_000_000 + number)
 
@@ -157,6 +185,8 @@ class ServiceNow(App):
         return f"{number + 1:032x}"
 
     def grant(self, scope: str) -> Json:
+        if not is_in_manual("glide.oauth.inbound.client.credential.grant_type.enabled"):
+            raise ValueError("This grant is off until its system property exists")
         return {"token_type": "Bearer", "expires_in": 1799}
 
     def error(self, message: str) -> Json:

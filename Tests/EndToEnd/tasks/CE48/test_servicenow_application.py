@@ -4,8 +4,8 @@ import httpx
 import pytest
 
 from support.crms.connector import Connector, download_manifest
-from support.crms.now_platform import NowPlatform
-from support.waiting import until_equal
+from support.crms.now_platform import BASIC_ROLE, NowPlatform
+from support.waiting import until, until_equal
 
 
 class Instance:
@@ -130,3 +130,12 @@ def test_a_callback_with_another_secret_is_refused(centre, cases, now):
     headers = {"Content-Type": "application/cloudevents+json"}
     address = f"{now.platform.url}/api/tandem/routing/callbacks"
     assert httpx.post(address, content="{}", headers=headers, trust_env=False, timeout=60).status_code == 401
+
+
+def test_the_system_log_names_the_role_that_basic_authentication_needs(now):
+    now.set_presence("ann", "Available")
+    now.platform.roles.remove(BASIC_ROLE)
+
+    now.add("interaction")
+
+    assert BASIC_ROLE in until(lambda: now.platform.errors, "an error")[0]

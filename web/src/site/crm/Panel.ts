@@ -40,6 +40,7 @@ export class Panel {
     const connecting = adapter(settings, {
       dial: (number, record) => this.dial(number, record).catch(showFailure("notCalled")),
       changeStatus: (status) => this.presence?.crmChanged(status).catch(showFailure("notSetInTandem")),
+      setCrmStatus: (status) => desktop.run("setCrmStatus", { connector: settings.connector, status }),
     });
     const timeout = new Promise<never>((_, reject) => setTimeout(reject, timeoutMs, new Error(t("crmSilent"))));
     try {
@@ -88,7 +89,8 @@ export class Panel {
     if (this.isDialing) return;
     this.isDialing = true;
     try {
-      await this.crm?.showPanel();
+      // The call does not depend on a visible panel.
+      await this.crm?.showPanel().catch(() => undefined);
       const { items } = await this.desktop.run<{ items: { id: string; mediaTypes: string[] }[] }>("getQueues");
       const queues = items.filter(({ mediaTypes }) => mediaTypes.includes("voice")).map(({ id }) => id);
       const queue = queues.find((id) => this.settings.queues.includes(id)) ?? queues[0];

@@ -1,7 +1,15 @@
 import { isolated } from "../../shared/text/direction";
 import { t } from "./texts";
 
-type Consequence = "notCalled" | "notLinked" | "notConnected" | "notOpened" | "notSetInTandem" | "notSetInCrm";
+type Consequence =
+  | "noClickToDial"
+  | "noPresence"
+  | "notCalled"
+  | "notLinked"
+  | "notConnected"
+  | "notOpened"
+  | "notSetInTandem"
+  | "notSetInCrm";
 
 /** Returns a handler that shows the consequence and its cause above the desktop, until the agent closes it. */
 export function showFailure(consequence: Consequence): (error: unknown) => void {

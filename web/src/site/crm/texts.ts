@@ -2,6 +2,8 @@ import { defineTexts } from "../../shared/text/catalogue";
 
 export const t = defineTexts({
   close: "Close",
+  noClickToDial: "Click to dial is off.",
+  noPresence: "Presence is not synchronized. Reload the page.",
   notCalled: "The number was not called.",
   notLinked: "The call is not linked to this record.",
   notConnected: "Records do not open, because the CRM is not connected. Reload the page.",
@@ -14,5 +16,6 @@ export const t = defineTexts({
   invalidId: "The record's ID is not valid.",
   notLoaded: "{address} could not be loaded.",
   wrongSite: "Open this panel in {address}.",
+  statusRefused: "Zendesk refused it. An administrator must give the connector its actions for the status.",
   presenceRefused: "Dynamics refused the presence {name}.",
 } as const);

@@ -12,6 +12,8 @@ export interface Settings {
   desktop: string;
   queues: string[];
   syncsPresence: boolean;
+  /** Whether the connector has data actions that set the agent's status. */
+  serverSetsStatus: boolean;
 }
 
 export interface CrmRecord {
@@ -29,9 +31,15 @@ export interface Addresses {
 export type Status = "available" | "busy" | "away" | "offline";
 
 /** The things that an agent does in the CRM. */
-export interface CrmEvents {
+interface CrmEvents {
   dial(number: string, record?: CrmRecord): void;
   changeStatus(status: Status): void;
+}
+
+/** Tandem's side, for an adapter. */
+export interface Tandem extends CrmEvents {
+  /** Has the server set the agent's status in the CRM, as the integration's user. */
+  setCrmStatus(status: Status): Promise<unknown>;
 }
 
 /** The page of one vendor's CRM, around the panel. */
@@ -48,8 +56,11 @@ export interface Crm {
   };
 }
 
-/** Loads the vendor's script and connects to its page. Returns undefined in a frame that must show no desktop. */
-export type Adapter = (settings: Settings, events: CrmEvents) => Promise<Crm | undefined>;
+/**
+ * Loads the vendor's script and connects to its page. Returns undefined in a frame that must show no desktop.
+ * It fails only if no record could open: a step that one feature needs shows its own failure.
+ */
+export type Adapter = (settings: Settings, tandem: Tandem) => Promise<Crm | undefined>;
 
 export function loadScript(src: string, data: Record<string, string> = {}): Promise<unknown> {
   return new Promise((onload, reject) => {

@@ -4,7 +4,6 @@ import { type Adapter, loadScript, type Status } from "../vendor";
 declare const Microsoft: {
   CIFramework: {
     addHandler(event: string, handler: (json: string) => Promise<void>): void;
-    setClickToAct(isEnabled: boolean): Promise<unknown>;
     setMode(mode: number): Promise<unknown>;
     openForm(options: string, parameters?: string): Promise<unknown>;
     setPresence(text: string): Promise<boolean>;
@@ -21,7 +20,7 @@ const statuses: Record<string, Status> = {
   OFFLINE: "offline",
 };
 
-/** Channel Integration Framework 2.0. */
+/** Channel Integration Framework 2.0. The channel provider's `msdyn_enableoutbound` turns click to dial on. */
 export const dynamics: Adapter = async ({ script, crm }, events) => {
   const ready = new Promise((resolve) => window.addEventListener("CIFInitDone", resolve, { once: true }));
   await loadScript(script, { crmurl: crm, cifid: "CIFMainLibrary" });
@@ -36,7 +35,6 @@ export const dynamics: Adapter = async ({ script, crm }, events) => {
     const base: string | undefined = JSON.parse(json).presenceInfo?.basePresenceStatus;
     if (base) events.changeStatus(statuses[base] ?? "away");
   });
-  await cif.setClickToAct(true);
   return {
     showPanel: () => cif.setMode(docked),
     openRecord: ({ id, type }) => cif.openForm(JSON.stringify({ entityName: type ?? "contact", entityId: id })),

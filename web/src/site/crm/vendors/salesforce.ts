@@ -1,3 +1,4 @@
+import { showFailure } from "../failures";
 import { type Adapter, loadScript } from "../vendor";
 
 type Callback = (result: { success: boolean; errors?: { description?: string }[] | null }) => void;
@@ -26,7 +27,7 @@ export const salesforce: Adapter = async ({ script }, events) => {
   cti.onClickToDial({
     listener: ({ number, recordId: id, objectType: type }) => events.dial(number, id ? { id, type } : undefined),
   });
-  await call((callback) => cti.enableClickToDial({ callback }));
+  call((callback) => cti.enableClickToDial({ callback })).catch(showFailure("noClickToDial"));
   return {
     showPanel: () => call((callback) => cti.setSoftphonePanelVisibility({ visible: true, callback })),
     openRecord: ({ id }) => pop(cti.SCREENPOP_TYPE.SOBJECT, { recordId: id }),

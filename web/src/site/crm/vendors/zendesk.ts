@@ -1,5 +1,6 @@
+import { showFailure } from "../failures";
 import { t } from "../texts";
-import { type Adapter, type Crm, type CrmEvents, loadScript, type Status } from "../vendor";
+import { type Adapter, type Crm, loadScript, type Status, type Tandem } from "../vendor";
 
 interface Client {
   context(): Promise<{ location: string }>;
@@ -21,7 +22,7 @@ const unavailableStatuses = [400, 403, 404];
 const statusIds: Record<Status, number> = { offline: 2, available: 3, away: 4, busy: 4 };
 
 /** The Zendesk Apps Framework 2.0, in the top bar. */
-export const zendesk: Adapter = async ({ script, crm, syncsPresence }, events) => {
+export const zendesk: Adapter = async ({ script, crm, syncsPresence, serverSetsStatus }, tandem) => {
   // The SDK sends its messages to the origin in this parameter.
   if (new URLSearchParams(location.search).get("origin") !== crm) throw new Error(t("wrongSite", { address: crm }));
   await loadScript(script);
@@ -29,14 +30,17 @@ export const zendesk: Adapter = async ({ script, crm, syncsPresence }, events) =
   if (!client) throw new Error(t("wrongSite", { address: crm }));
   if ((await client.context()).location === "background") return preloadTopBar(client);
   client.on("voice.dialout", ({ number, userId }: { number: string; userId?: number }) =>
-    events.dial(number, userId ? { id: String(userId) } : undefined),
+    tandem.dial(number, userId ? { id: String(userId) } : undefined),
   );
-  await client.invoke("resize", size);
+  // The panel also works at Zendesk's own size.
+  client.invoke("resize", size).catch(() => undefined);
+  const presence =
+    syncsPresence && (await followStatus(client, tandem, serverSetsStatus).catch(showFailure("noPresence")));
   return {
     showPanel: () => client.invoke("popover", "show"),
     openRecord: ({ id, type }) => client.invoke("routeTo", type ?? "user", id),
     openNewRecord: () => client.invoke("routeTo", "ticket", "new"),
-    presence: syncsPresence ? await followStatus(client, events) : undefined,
+    presence: presence || undefined,
   };
 };
 
@@ -53,7 +57,7 @@ async function preloadTopBar(client: Client): Promise<undefined> {
 }
 
 /** Returns undefined for an account without omnichannel routing, which has no unified statuses. */
-async function followStatus(client: Client, events: CrmEvents): Promise<Crm["presence"]> {
+async function followStatus(client: Client, tandem: Tandem, serverSetsStatus: boolean): Promise<Crm["presence"]> {
   const { currentUser } = await client.get<{ currentUser: { id: number } }>("currentUser");
   const read = () =>
     client
@@ -75,14 +79,20 @@ async function followStatus(client: Client, events: CrmEvents): Promise<Crm["pre
     const isFirst = !last;
     last = name;
     if (isFirst) return;
-    events.changeStatus(name === "online" ? "available" : name === "offline" ? "offline" : "away");
+    tandem.changeStatus(name === "online" ? "available" : name === "offline" ? "offline" : "away");
   };
   setInterval(poll, statusPollMs);
   client.on("pane.activated", poll);
   const set = async (status: Status) => {
-    const url = `/api/v2/agent_availabilities/agent_statuses/agents/${currentUser.id}`;
-    const data = JSON.stringify({ id: statusIds[status] });
-    await client.request({ url, type: "PUT", contentType: "application/json", data });
+    // Zendesk lets only administrators set a status.
+    if (serverSetsStatus) await tandem.setCrmStatus(status);
+    else {
+      const url = `/api/v2/agent_availabilities/agent_statuses/agents/${currentUser.id}`;
+      const data = JSON.stringify({ id: statusIds[status] });
+      await client.request({ url, type: "PUT", contentType: "application/json", data }).catch(() => {
+        throw new Error(t("statusRefused"));
+      });
+    }
     await poll();
   };
   return { hasBusy: false, set };

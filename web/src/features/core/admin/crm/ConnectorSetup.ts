@@ -18,6 +18,8 @@ export interface SetupValues {
 }
 
 const logActions: Record<Vendor, Record<string, object>> = { salesforce, dynamics, zendesk, servicenow };
+/** Zendesk's template may write only tickets, and the connector also sets statuses. */
+const scopes: Partial<Record<Vendor, string>> = { zendesk: "read write" };
 
 /** Creates a connector with its embedded desktop, integration and data actions. After a failure it can run again. */
 export class ConnectorSetup {
@@ -38,7 +40,8 @@ export class ConnectorSetup {
 
     const baseUrl = crmUrl.replace(/\.lightning\.force\.com$/, ".my.salesforce.com");
     const fill = (text?: string) => text?.replace(template.integration.baseUrl, baseUrl).replace("YOUR-TENANT", tenant);
-    const { tokenUrl, scope } = template.integration;
+    const { tokenUrl } = template.integration;
+    const scope = scopes[vendor] ?? template.integration.scope;
     const addresses = { baseUrl, tokenUrl: fill(tokenUrl), scope: fill(scope) };
     await this.put("integrations", id, { ...template.integration, ...addresses, name, username, secret });
 

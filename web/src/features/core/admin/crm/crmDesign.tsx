@@ -22,6 +22,8 @@ const rare = [
   "findEntry",
   "createEntry",
   "updateEntry",
+  "findAgent",
+  "setStatus",
 ];
 
 export const crmDesign: Design = {

@@ -14,8 +14,9 @@ export const t = defineTexts({
   secret: "Client secret",
   "client.salesforce": "Of an external client app with the client credentials flow.",
   "client.dynamics": "Of an app registration that has an application user in the environment.",
-  "client.zendesk": "Of a confidential OAuth client.",
-  "client.servicenow": "Of an OAuth client with the client credentials grant.",
+  "client.zendesk": "Of a confidential OAuth client that an administrator has created.",
+  "client.servicenow":
+    "Of an OAuth client with the client credentials grant. Set the system property glide.oauth.inbound.client.credential.grant_type.enabled to true.",
   queues: "Logged queues",
   required: "Fill in this field.",
   notAnAddress: "Enter the address of one site.",
@@ -31,7 +32,7 @@ export const t = defineTexts({
   "steps.zendesk":
     "In Admin Center, open Zendesk Support apps and choose Upload private app.\nUpload the file, and install the app for the agents.\nFor click to dial, turn on Talk Partner Edition for the agents.",
   "steps.servicenow":
-    "Under Retrieved Update Sets, import the file, then preview and commit it.\nGive the agents the role sn_openframe_user.\nWith a case system, fill in the system properties that start with “tandem.”, and mark its queues as External.",
+    "Under Retrieved Update Sets, import the file, then preview and commit it.\nGive the agents the role sn_openframe_user.\nWith a case system, create a user with the roles awa_integration_user and snc_basic_auth_api_access, fill in the system properties that start with “tandem.”, and mark its queues as External.",
   "download.salesforce": "Download the call center definition",
   "download.dynamics": "Download the channel provider",
   "download.zendesk": "Download the app",

@@ -9,6 +9,7 @@ import type { Desktop } from "../state/Desktop";
 import { describeCalls, describeDesktop } from "./parentEvents";
 
 const maxTextLength = 4096;
+const crmStatuses = ["available", "busy", "away", "offline"] as const;
 
 export interface SignedInAgent {
   desktop: Desktop;
@@ -29,6 +30,7 @@ export async function runCommand(agent: SignedInAgent | undefined, name: unknown
   if (name === "dial") return dial(softphone, given);
   if (name === "mute" || name === "unmute") return mute(softphone, name, given);
   if (name === "findContact" || name === "linkRecord") return linkContact(name, given);
+  if (name === "setCrmStatus") return setCrmStatus(given);
   if (name === "getQueues") {
     const { items } = await api.get("/agents/{id}/queues", { path: { id: desktop.me } });
     return { items: items.map(({ id, name, mediaTypes }) => ({ id, name, mediaTypes })) };
@@ -67,6 +69,13 @@ async function linkContact(name: "findContact" | "linkRecord", given: CommandDat
   }
   const body = { id: given.text("recordId"), type: given.optional("recordType") };
   await api.put("/conversations/{id}/contact/record", { path, body });
+  return {};
+}
+
+async function setCrmStatus(given: CommandData): Promise<object> {
+  const status = crmStatuses.find((each) => each === given.values.status);
+  if (!status) throw refusal("invalid-command", `The field status must be one of ${crmStatuses.join(", ")}.`);
+  await api.put("/crm-connectors/{id}/agent-status", { path: { id: given.text("connector") }, body: { status } });
   return {};
 }
 
