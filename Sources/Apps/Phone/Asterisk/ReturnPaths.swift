@@ -8,8 +8,9 @@ import Foundation
 package struct ReturnPaths: Sendable {
     private struct Call {
         let channel: String
+        let trunk: String
         let certifiedName: String
-        /// The CSeq headers of the requests that have neither a response nor a second attempt.
+        /// The CSeq headers of the requests that have no response so far.
         var unanswered: Set<String> = []
         var latestDelivery: Task<Void, Never>?
         var endedAt: Date?
@@ -35,13 +36,13 @@ package struct ReturnPaths: Sendable {
     package var isEmpty: Bool { calls.isEmpty }
 
     /// - Parameter certifiedName: the name that the certificate of the call's server must have.
-    package mutating func follow(_ channel: String, callID: String, certifiedName: String, now: Date) {
+    package mutating func follow(_ channel: String, callID: String, trunk: String, certifiedName: String, now: Date) {
         if now > sweptAt + Self.afterlife {
             sweptAt = now
             calls = calls.filter { $0.value.endedAt.map { now < $0 + Self.afterlife } ?? true }
         }
         guard calls.count < Self.callLimit, calls[callID]?.channel != channel else { return }
-        calls[callID] = Call(channel: channel, certifiedName: certifiedName)
+        calls[callID] = Call(channel: channel, trunk: trunk, certifiedName: certifiedName)
         callIDs[channel] = callID
     }
 
@@ -68,7 +69,7 @@ package struct ReturnPaths: Sendable {
         {
             let request = ReturnRequest(
                 callID: id, sequence: sequence, bytes: capture.payload, destination: capture.destination,
-                certifiedName: call.certifiedName)
+                trunk: call.trunk, certifiedName: call.certifiedName)
             call.latestDelivery = Task { [earlier = call.latestDelivery] in
                 try? await Task.sleep(for: Self.responseWait)
                 await earlier?.value
@@ -78,8 +79,12 @@ package struct ReturnPaths: Sendable {
         }
     }
 
-    /// Returns whether a request is still without a response, and so is to be sent again.
-    package mutating func claim(_ request: ReturnRequest) -> Bool {
+    package func isUnanswered(_ request: ReturnRequest) -> Bool {
+        calls[request.callID]?.unanswered.contains(request.sequence) == true
+    }
+
+    /// Stops waiting for a request's response, and returns whether it had none.
+    package mutating func finish(_ request: ReturnRequest) -> Bool {
         calls[request.callID]?.unanswered.remove(request.sequence) != nil
     }
 }

@@ -22,7 +22,8 @@ package struct ReturnRequest: Sendable {
     let sequence: String
     let bytes: ByteBuffer
     let destination: SocketAddress
-    package let certifiedName: String
+    package let trunk: String
+    let certifiedName: String
 
     /// Returns the final response. Nothing is sent unless the server's certificate is trusted and has the name.
     package func send(as folder: AsteriskFolder) async throws -> SIPPacket {
@@ -36,6 +37,9 @@ package struct ReturnRequest: Sendable {
             }
         }
         guard let response else { throw Failure(description: "The server has not responded in time.") }
+        guard ![401, 407].contains(response.status) else {
+            throw Failure(description: "The server asks for a password within the call.")
+        }
         return SIPPacket(
             message: response, isSent: false, peerAddress: destination.ipAddress ?? "", peerPort: destination.port ?? 0)
     }

@@ -4,11 +4,14 @@ import PhoneSetup
 
 /// The later requests of incoming TLS calls, on a machine without a proxy. Asterisk's timers ignore the test clock.
 extension Exchange {
+    /// Asterisk's own attempt can have reached a slow server, so a failure counts only after this.
+    private static let lateResponseWait = Duration.seconds(4)
+
     func followReturnPath(of channel: ARIChannel, in plan: DialPlan) {
         guard proxies == nil, let endpoint = channel.endpoint, let (id, trunk) = plan.trunk(ofEndpoint: endpoint),
             trunk.needsReturnPath(on: endpoint, id: id), let name = trunk.certifiedName, let callID = channel.callID
         else { return }
-        returnPaths.withLock { $0.follow(channel.id, callID: callID, certifiedName: name, now: Date()) }
+        returnPaths.withLock { $0.follow(channel.id, callID: callID, trunk: id, certifiedName: name, now: Date()) }
     }
 
     /// Takes up the calls that Asterisk has after a restart.
@@ -27,13 +30,17 @@ extension Exchange {
     }
 
     private func deliver(_ request: ReturnRequest) async {
-        guard returnPaths.withLock({ $0.claim(request) }) else { return }
+        guard returnPaths.withLock({ $0.isUnanswered(request) }) else { return }
         do {
             let response = try await request.send(as: folder)
+            returnPaths.withLock { _ = $0.finish(request) }
             testCalls.running?.take(response)
         } catch {
-            services.failures.report(
-                "a request of an incoming TLS call was not delivered", error, ["name": "\(request.certifiedName)"])
+            Task {
+                try? await Task.sleep(for: Self.lateResponseWait)
+                guard returnPaths.withLock({ $0.finish(request) }) else { return }
+                guards.noteUndelivered("\(error)", on: request.trunk, now: services.now)
+            }
         }
     }
 }

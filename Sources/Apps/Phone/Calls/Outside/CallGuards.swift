@@ -23,6 +23,8 @@ final class CallGuards: Sendable {
     private let excesses = Mutex<[String: Trouble]>([:])
     /// The latest payment that was refused for lack of encryption, by trunk.
     private let exposures = Mutex<[String: Trouble]>([:])
+    /// The latest request of an incoming call that has not reached the peer, by trunk.
+    private let undelivered = Mutex<[String: Trouble]>([:])
 
     /// - Parameter refusal: nil for a call that the carrier has put through.
     func note(_ refusal: CarrierRefusal?, on trunk: String, now: Date) {
@@ -39,6 +41,10 @@ final class CallGuards: Sendable {
         exposures.withLock { $0[trunk] = Trouble(text: CallerPrivacy.remedy, time: now) }
     }
 
+    func noteUndelivered(_ reason: String, on trunk: String, now: Date) {
+        undelivered.withLock { $0[trunk] = Trouble(text: reason, time: now) }
+    }
+
     func alerts(in plan: DialPlan, now: Date) -> [Alert] {
         func recent(_ all: inout [String: Trouble]) -> [String: Trouble] {
             all = all.filter { now < $0.value.time + Self.alertSeconds }
@@ -53,7 +59,16 @@ final class CallGuards: Sendable {
                 title: "Card payments on the trunk \(trunk.name) are refused",
                 detail: "A call was not encrypted. \(trouble.text)", link: "/admin/trunks/\(id)", audience: audience)
         }
-        return exposed
+        let unreachable: [Alert] = undelivered.withLock { recent(&$0) }.compactMap { id, trouble in
+            guard let trunk = plan.trunks[id], let name = trunk.certifiedName else { return nil }
+            return Alert(
+                key: "voice/return-path/\(id)", severity: .critical,
+                title: "Incoming calls on the trunk \(trunk.name) cannot be hung up",
+                detail: "The server that a call names needs a trusted certificate for \(name). "
+                    + "The last attempt failed: \(trouble.text)",
+                link: "/admin/trunks/\(id)", audience: audience)
+        }
+        return exposed + unreachable
             + failing.compactMap { id, trouble in
                 plan.trunks[id].map {
                     Alert(
