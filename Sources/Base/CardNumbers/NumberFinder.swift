@@ -13,6 +13,8 @@ struct NumberFinder {
     /// The most groups that are inspected on each side of a candidate.
     private static let neighbourLimit = 20
     private static let addressLimit = 500
+    /// Phone numbers and barcodes of this length start like cards, so only the check digit tells them apart.
+    private static let phoneLength = 13
 
     let text: ScannedText
     /// A file's name has no spaces to rely on, so a word that touches a number does not make it a code.
@@ -84,14 +86,15 @@ struct NumberFinder {
     /// it, because the number can otherwise go on in the next message, or be no card at all.
     private func isMistyped(_ window: ClosedRange<Int>, _ digits: [UInt8], isIssued: Bool) -> Bool {
         guard window.count == 1 || (isAsPrinted(window) && run(around: window).count <= window.count + 3),
-            !Self.isBarcode(digits)
+            digits.count > Self.phoneLength
         else { return false }
         let range = text.range(of: window)
         let after = range.upperBound..<range.upperBound + ScannedText.reach
         let isNamed =
             isIssued
             ? text.mentionsPayment(near: range) : text.words(in: after).contains(where: Vocabulary.details.contains)
-        return isNamed && text.label(before: range.lowerBound).map(Vocabulary.otherNumbers.contains) != true
+        guard isNamed, let label = text.label(before: range.lowerBound) else { return isNamed }
+        return !Vocabulary.otherNumbers.contains(label) && !Vocabulary.shortNumbers.contains(label)
     }
 
     private func separators(in window: ClosedRange<Int>) -> Set<Unicode.Scalar> {

@@ -1,7 +1,7 @@
 /// The start of a card number that may continue in another message, reduced to what the check of the whole needs.
 struct PartialCard: Sendable, Equatable, Codable {
     /// A piece of this many digits is hardly anything but a card, wherever it breaks off.
-    private static let evidentLength = 12
+    private static let evidentLength = 14
 
     private let issuer: CardIssuer
     private(set) var length = 0
@@ -40,6 +40,8 @@ struct PartialCard: Sendable, Equatable, Codable {
         func areAsPrinted(_ breaks: [Int]) -> Bool {
             breaks.allSatisfy { $0 % 4 == 0 } || ((14...15).contains(length) && Set(breaks).isSubset(of: [4, 10]))
         }
+        // A phone number with its country's code, and then a choice from a menu.
+        if length < Self.evidentLength, length - (messageEnds.last ?? 0) < 3, !isNamed { return false }
         let ends = messageEnds.filter { $0 < Self.evidentLength }
         let isPrinted = areAsPrinted(separators + ends) || (separators.count > 1 && areAsPrinted(separators))
         return sums[length % 2] == 0 ? isNamed || isPrinted : isNamed && isPrinted && (15...16).contains(length)

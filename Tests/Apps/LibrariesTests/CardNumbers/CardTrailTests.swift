@@ -49,7 +49,7 @@ struct CardTrailTests {
         "My order numbers are|41111111|11111111", "Call me on 4111 1111|1111 1111", "+41 11 1111|1111 1111",
         "4111 1111|+1111 1111", "4111111|111111111", "411 111 1111|111 111", "ORD-41111111|11111111",
         "4111 1111 1111|1111 euros", "4111 1111|a|b|c|d|1111 1111", "1234 5678|1234 5670", "4111 1111|2",
-        "4111 1111|• a list",
+        "4111 1111|• a list", "422222222222|2",
     ])
     func `other numbers in consecutive messages stay`(written: String) {
         #expect(stored(written.components(separatedBy: "|")).joined(separator: "|") == written)
