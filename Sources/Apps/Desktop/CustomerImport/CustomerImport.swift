@@ -35,7 +35,8 @@ package enum CustomerImport: Feature {
             throw Problem.malformed("The query parameter 'country' must be a code such as GB.")
         }
         if country == nil { country = try await writer.cluster.organization().country }
-        let rows = try await run.open(CustomerImporter(country: country))
+        let labels = try await ProfileLabels(treatmentsIn: call.services.cluster.client(forChannel: name))
+        let rows = try await run.open(CustomerImporter(country: country, labels: labels, now: call.services.now))
         defer { for (kind, message, lines) in writer.warnings { run.warn(kind, message, lines: lines) } }
         try await rows.storeEach(concurrency: concurrentRows, predict: writer.predict, writer.save)
         return NoContent()

@@ -1,4 +1,5 @@
 import AppCore
+import Foundation
 import Imports
 import JSONDocuments
 import MailAddresses
@@ -51,14 +52,19 @@ struct CustomerImporter: Importer {
         ImportField(TableField("attributes"), label: "Attributes", isRepeatable: true),
     ]
     let policy: ImportPolicy
+    private let now: Date
+    private var labels: ProfileLabels
+    private var marks = WithdrawalMarks()
     /// The first row with each identifier, and a hash of its other values.
     private var earlier: [CustomerIdentity.Identifier: (line: Int, identity: CustomerIdentity, hash: Int)] = [:]
 
-    init(country: String?) {
+    init(country: String?, labels: ProfileLabels, now: Date) {
+        self.labels = labels
+        self.now = now
         policy = ImportPolicy(limits: TableLimits(bytes: 32 << 20, rows: 100_000), country: country)
     }
 
-    func prepare(_ file: inout ImportFile) {
+    mutating func prepare(_ file: inout ImportFile) {
         let columns = file.table.columns
         for field in ["email", "phone"] where !file.isChosen(field) {
             file.mapping[field]?.removeAll { index in
@@ -71,6 +77,7 @@ struct CustomerImporter: Importer {
             let named = file.freeColumns.filter { columns[$0].name.hasPrefix(Self.attributePrefix) }
             file.mapping["attributes"] = named
         }
+        marks = WithdrawalMarks(file.table, among: file.freeColumns, now: now)
         if CustomerIdentity.Kind.allCases.allSatisfy({ file.mapping[$0.rawValue]?.first == nil }) {
             file.refuse("the file needs a column with an email address, a phone number, a handle or an external id")
         }
@@ -78,15 +85,24 @@ struct CustomerImporter: Importer {
     }
 
     mutating func read(_ row: inout ImportRow) throws -> Record? {
+        try row.requireActive(marks)
+        for mark in marks.marks(in: row.source) {
+            row.warn(
+                "optOutIgnored", "Customers hold no opt-outs. Import the file as consent records too.",
+                column: mark.column)
+        }
+        let segment = try labels.segment(in: &row)
         let name = try WrittenName(in: row)
         var record = try Record(
-            line: row.line, name: name, identity: identity(in: row, name: name), segment: row.value("segment"))
+            line: row.line, name: name, identity: identity(in: row, name: name), segment: segment)
         for column in row.columns("attributes") {
-            let name = String(row.file.table.columns[column].name.trimmingPrefix(Self.attributePrefix))
+            let heading = String(row.file.table.columns[column].name.trimmingPrefix(Self.attributePrefix))
+            let name = Heading.key(heading) == "language" ? "language" : labels.attribute(named: heading)
             let text = row.source[column].text
             // “None” can be a plan or an allergy.
             let word = text.allSatisfy(\.isLetter) && text != "NULL" ? text.nonBlank : nil
-            record.attributes[name] = try row.read(column: column, TableRow.value) ?? word
+            guard let value = try row.read(column: column, TableRow.value) ?? word else { continue }
+            record.attributes[name] = labels.value(value, ofAttribute: name, at: column, in: &row)
         }
         let profile = JSONValue.fields([
             "name": record.identity.name.map(JSONValue.text), "segment": record.segment.map(JSONValue.text),

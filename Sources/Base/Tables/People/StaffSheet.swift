@@ -53,18 +53,22 @@ public enum StaffSheet {
         }
     }
 
-    /// Finds a skill, queue or group by its id, or else by its id or name in any case.
+    /// Finds a skill, queue or group by its id, or else by its id or name in any ``CellLabel`` spelling.
     public struct References: Sendable {
         private var ids: [String: Set<String>] = [:]
+        private var similar: [String: Set<String>] = [:]
 
         public init() {}
 
         public mutating func add(id: String, name: String?) {
-            for key in [id, name ?? id] { ids[key.lowercased(), default: []].insert(id) }
+            for key in [id, name ?? id] {
+                ids[key.lowercased(), default: []].insert(id)
+                for key in CellLabel.keys(of: key) { similar[key, default: []].insert(id) }
+            }
         }
 
         public func id(of name: String) throws(CellProblem) -> String {
-            let found = ids[name.lowercased()] ?? []
+            let found = ids[name.lowercased()] ?? Set(CellLabel.keys(of: name).flatMap { similar[$0] ?? [] })
             if found.contains(name) { return name }
             if let id = found.only { return id }
             let choices = found.sorted().joined(separator: " or ")

@@ -14,12 +14,13 @@ struct AgentSheet {
 
     private let table: Table
     private let rows: [TableRow]
+    private let marks: WithdrawalMarks
     private let columns: [Field: Int]
     private var file: CentreFile
     private var queueDivisions: Set<String> = []
     /// The divisions in the sheet that no queue has, which are often typing errors.
     private(set) var unknownDivisions: Set<String> = []
-    /// Totals, error values and ids that have lost digits. Their rows are left out.
+    /// Totals, error values, ids that have lost digits, and people who are marked as inactive. Their rows are left out.
     private(set) var leftovers: [Mistake] = []
     private var agentNames: [String: String] = [:]
     /// By kind.
@@ -39,6 +40,7 @@ struct AgentSheet {
         } catch {
             throw CommandFailure([Mistake(name, error)])
         }
+        marks = WithdrawalMarks(table, today: Int(time(nil)) / 86_400, ofStaff: true)
         file = CentreFile(name: name)
     }
 
@@ -125,6 +127,7 @@ struct AgentSheet {
         guard row.problem != .extraCells else { return }
         for column in columns.values.sorted() { _ = try row.read(column, TableRow.text) }
         _ = try row.read(columns[.id], TableRow.value)
+        if let mark = marks.ending(in: row) { throw row.error(mark.column, WithdrawalMarks.refusal) }
     }
 
     private func id(in row: TableRow) throws(TextFileError) -> String {

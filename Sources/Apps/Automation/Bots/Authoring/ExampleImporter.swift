@@ -21,6 +21,7 @@ struct ExampleImporter: Importer {
     private(set) var examples: BotExamples
     private(set) var addedIntents: [(name: String, line: Int)] = []
     private let standardIntent: String?
+    private var marks = WithdrawalMarks()
     /// The position of each sentence's intent, by the sentence's key.
     private var owners: [String: Int?] = [:]
     /// The positions of intents, by the keys of their ids and labels.
@@ -44,7 +45,8 @@ struct ExampleImporter: Importer {
         ]
     }
 
-    func prepare(_ file: inout ImportFile) {
+    mutating func prepare(_ file: inout ImportFile) {
+        marks = WithdrawalMarks(file.table, among: file.freeColumns)
         if file.table.headerLine == nil, file.table.columns.count == 1, !file.isChosen("text") {
             file.mapping["text"] = [0]
         }
@@ -52,6 +54,7 @@ struct ExampleImporter: Importer {
     }
 
     mutating func read(_ row: inout ImportRow) throws -> Example? {
+        try row.requireActive(marks)
         let text = try row.required("text", row.text("text")).split(whereSeparator: \.isWhitespace).joined(
             separator: " ")
         if let problem = BotIntent.sentence.problems(of: .text(text)).first {

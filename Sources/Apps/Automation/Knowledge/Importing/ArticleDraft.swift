@@ -121,6 +121,8 @@ package struct ArticleDraft: Sendable {
         }
     }
 
+    mutating func withdraw() { states.insert(.withdrawn) }
+
     /// Reads a status, or a yes or no under a heading such as “Draft”.
     private mutating func readState(_ cell: TableCell, heading: String) throws(CellProblem) {
         let name = Heading.words(String(heading.prefix { $0 != "(" })).joined()

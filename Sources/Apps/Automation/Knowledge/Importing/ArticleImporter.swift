@@ -23,6 +23,8 @@ struct ArticleImporter: Importer {
     let policy = ImportPolicy(limits: limits, isAllOrNothing: true, refusal: { refusal($0) })
     private let defaults: ArticleDraft
     private var lines: [String: Int] = [:]
+    private var marks = WithdrawalMarks()
+    private var categories: [String: String] = [:]
 
     init(defaults: ArticleDraft) { self.defaults = defaults }
 
@@ -36,7 +38,8 @@ struct ArticleImporter: Importer {
         return problem
     }
 
-    func prepare(_ file: inout ImportFile) {
+    mutating func prepare(_ file: inout ImportFile) {
+        marks = WithdrawalMarks(file.table, among: file.freeColumns)
         if file.table.rowCount == 0 { file.refuse("the file has no articles") }
     }
 
@@ -61,6 +64,12 @@ struct ArticleImporter: Importer {
             do { try draft.addState(row.source[column], heading: row.file.table.columns[column].heading) } catch {
                 throw row.refusal(column: column, error.detail)
             }
+        }
+        if marks.ending(in: row.source) != nil { draft.withdraw() }
+        // “Shipping” and “shipping” are one category, in the file's first spelling.
+        if let category = draft["category"], let key = CellLabel.keys(of: category).min() {
+            categories[key] = categories[key] ?? category
+            draft["category"] = categories[key]
         }
         let article = try draft.validated()
         if let first = lines.updateValue(row.line, forKey: article.id) {

@@ -45,7 +45,8 @@ struct PeopleImport: Sendable {
             }
             let rows = try await run.open(
                 PeopleImporter(
-                    catalogue, role: role, division: call.query["division"], queues: queues, invites: invites))
+                    catalogue, role: role, division: call.query["division"], queues: queues, invites: invites,
+                    now: call.services.now))
             try await rows.storeEach(predict: { try await people.applyAgent(of: $0, isDryRun: true) }, people.save)
             return NoContent()
         }

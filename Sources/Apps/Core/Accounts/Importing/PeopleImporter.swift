@@ -1,4 +1,5 @@
 import AppCore
+import Foundation
 import Imports
 import JSONDocuments
 import MailAddresses
@@ -24,10 +25,6 @@ struct PeopleImporter: Importer {
     private static let schema = UserInput.schema
     private static let active = TableField(
         "active", ["is active", "enabled", "status", "account status", "employment status", "aktiv", "actif", "activo"])
-    private static let activeWords: Set = ["active", "enabled", "employed", "aktiv", "actif", "activo"]
-    private static let inactiveWords: Set = [
-        "inactive", "disabled", "deactivated", "suspended", "terminated", "left", "inaktiv", "inactif", "inactivo",
-    ]
 
     let fields = (StaffSheet.fields + [active]).map {
         ImportField($0, label: labels[$0.id] ?? $0.id.capitalized, isRepeatable: lists.contains($0.id))
@@ -38,12 +35,15 @@ struct PeopleImporter: Importer {
     private let standardDivision: String?
     private let standardQueues: Set<String>
     private let invites: Bool
+    private let now: Date
+    private var marks = WithdrawalMarks()
     private var divisions: Set<String>
     private var linesOfIDs: [String: Int] = [:]
     private var linesOfUsernames: [String: Int] = [:]
 
     /// The role, the division and the queues are those of new users whose rows name none.
-    init(_ catalogue: StaffCatalogue, role: String, division: String?, queues: [String], invites: Bool) {
+    init(_ catalogue: StaffCatalogue, role: String, division: String?, queues: [String], invites: Bool, now: Date) {
+        self.now = now
         self.catalogue = catalogue
         standardRole = role
         standardDivision = division
@@ -52,7 +52,8 @@ struct PeopleImporter: Importer {
         divisions = catalogue.divisions
     }
 
-    func prepare(_ file: inout ImportFile) {
+    mutating func prepare(_ file: inout ImportFile) {
+        marks = WithdrawalMarks(file.table, now: now, ofStaff: true)
         // Sheets often have “Skill 1” and “Skill 2”.
         for field in fields where field.isRepeatable && !file.isChosen(field.name) {
             let numbered = file.freeColumns.filter {
@@ -181,15 +182,16 @@ struct PeopleImporter: Importer {
     /// An outdated sheet must not give a leaver's access back, so a row can only disable.
     private func isDisabled(in row: inout ImportRow, of old: User?) throws -> Bool {
         let wasDisabled = old?.disabled ?? false
-        guard let word = try row.value("active")?.lowercased() else { return wasDisabled }
-        let stated = Self.inactiveWords.contains(word) ? false : try? row.boolean("active")
-        guard let isActive = Self.activeWords.contains(word) ? true : stated else {
+        let mark = marks.ending(in: row.source)
+        let column = mark?.column ?? row.column("active")
+        if mark == nil, try marks.isNegative(column) || row.value("active") == nil { return wasDisabled }
+        guard let isActive = mark == nil ? WithdrawalMarks.isActive(row.source[column]) : false else {
             throw row.refusal("active", "must be active or inactive; otherwise ignore the column")
         }
         if isActive, wasDisabled { row.warn("staysDisabled", "Disabled users stay disabled until you edit them.") }
         guard !isActive, !wasDisabled else { return wasDisabled }
         guard !catalogue.include(.admin, among: old?.roles ?? []) else {
-            throw row.refusal("active", "would disable an administrator; edit that user instead")
+            throw row.refusal(column: column, "would disable an administrator; edit that user instead")
         }
         row.warn("disabled", "People who are not active are disabled, and cannot sign in.")
         return true
@@ -215,8 +217,7 @@ struct PeopleImporter: Importer {
         guard let names = try items("division", in: row, StaffSheet.items) else { return nil }
         var found: [String] = []
         for name in names {
-            let similar = divisions.filter { $0.lowercased() == name.lowercased().replacing(" ", with: "-") }
-            let division = similar.count == 1 ? similar.first ?? name : name
+            let division = CellLabel.match(name, among: divisions) ?? name
             if !catalogue.divisions.contains(division) {
                 row.warn("newDivision", "No queue, agent or user has this division yet. Check its spelling.")
             }

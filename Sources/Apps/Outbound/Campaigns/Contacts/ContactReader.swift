@@ -19,18 +19,24 @@ package struct ContactReader: Sendable {
         /// The key column's value, or else a digest of all values.
         package let key: String
         /// Without the empty ones.
-        package let values: [String: String]
-        package let addresses: [String]
+        package var values: [String: String]
+        package var addresses: [String]
+        /// False if its file marks it as unsubscribed, blocked or inactive.
+        var isCallable = true
     }
 
     static let textLimit = 1_600
     private static let keyLimit = 200
+    private static let zonesByKey = Dictionary(
+        (TimeZone.knownTimeZoneIdentifiers + ["UTC"]).filter(TimeZone.isName).map { (Heading.key($0), $0) }
+    ) { first, _ in first }
     /// For values that come without a column.
     private static let notation = CellNotation(usualMark: .point)
 
     private let columns: [ContactList.Column]
     private let country: String?
-    private var zones: Set<String> = []
+    /// By their written forms.
+    private var zones: [String: String] = [:]
 
     package init(_ list: ContactList, country: String?) { self.init(columns: list.columns, country: country) }
 
@@ -123,10 +129,11 @@ package struct ContactReader: Sendable {
             return Self.spelling(of: number, written: text)
         case .key: _ = try Self.read(text, CellNotation.value)
         case .timeZone:
-            guard zones.contains(text) || TimeZone.isName(text) else {
+            guard let zone = zones[text] ?? Self.zone(named: text) else {
                 throw Self.refusal("is not an IANA time zone, such as Europe/Berlin")
             }
-            zones.insert(text)
+            zones[text] = zone
+            return zone
         case .owner: guard text.isIdentifier else { throw Self.refusal("is not the id of an agent") }
         case .previewOnly:
             guard let flag = try Self.read(text, CellNotation.boolean) else {
@@ -135,6 +142,10 @@ package struct ContactReader: Sendable {
             return flag ? "yes" : "no"
         }
         return text
+    }
+
+    private static func zone(named text: String) -> String? {
+        zonesByKey[Heading.key(text)] ?? (TimeZone.isName(text) ? text : nil)
     }
 
     /// Returns the number with a decimal point, and without separators of thousands.

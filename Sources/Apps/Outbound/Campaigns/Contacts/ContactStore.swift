@@ -11,6 +11,9 @@ struct ContactStore {
         case list(String)
         case member(Int, of: String)
         case contact(Int)
+        case keys([String], of: String)
+        /// The contacts of earlier batches that have an address of an uncallable one in this batch.
+        case predecessors(ofBatch: Int, in: String)
         /// The contacts of all lists that have one of these addresses.
         case addresses([String], savedBy: Date)
 
@@ -19,6 +22,13 @@ struct ContactStore {
             case .list(let list): "list = \(list)"
             case .member(let id, let list): "list = \(list) AND id = \(id)"
             case .contact(let id): "id = \(id)"
+            case .keys(let keys, let list): "list = \(list) AND key = ANY(\(keys)::text[])"
+            case .predecessors(let batch, let list):
+                """
+                id IN (SELECT id FROM contacts, unnest(addresses) AS address WHERE list = \(list) AND batch <> \(batch)
+                    AND address IN (SELECT unnest(addresses) FROM contacts JOIN contact_results ON contact = id
+                        WHERE batch = \(batch) AND NOT is_callable))
+                """
             case .addresses(let addresses, let time):
                 "addresses && \(addresses)::text[] AND (saved_at > \(time)) IS NOT TRUE"
             }
@@ -68,8 +78,18 @@ struct ContactStore {
             SET size = size + \(saved.count), growth = growth + \(saved.values.count(where: \.isNew))
             WHERE id = \(batch)
             """)
+        let withdrawn = contacts.filter { !$0.isCallable }.map(\.key)
+        if !withdrawn.isEmpty { try await Self.setCallable(false, for: .keys(withdrawn, of: list), in: transaction) }
         return contacts.map { saved.removeValue(forKey: $0.key) }
     }
+
+    /// Without a key, a row that has become withdrawn is a new contact. This stops the one that it was before.
+    func stopPredecessors() async throws {
+        try await Self.setCallable(false, for: .predecessors(ofBatch: batch, in: list), in: transaction)
+    }
+
+    /// A query for ``RepeatedAddresses``.
+    var listWithBatch: SQL { "SELECT key, addresses, batch = \(batch) AS is_new FROM contacts WHERE list = \(list)" }
 
     /// Lets campaigns start quickly after a large import. Call it after the last `save`.
     func recordLeaders(of list: ContactList) async throws {

@@ -12,15 +12,14 @@ struct ConsentImporter: Importer {
         let source: String?
     }
 
-    private static let actions: [String: ConsentRecord.Action] = [
-        "granted": .granted, "given": .granted, "optin": .granted, "optedin": .granted, "subscribed": .granted,
-        "yes": .granted, "y": .granted, "true": .granted, "1": .granted, "valid": .granted,
-        "revoked": .revoked, "withdrawn": .revoked, "optout": .revoked, "optedout": .revoked, "unsubscribed": .revoked,
-        "no": .revoked, "n": .revoked, "false": .revoked, "0": .revoked,
+    private static let channels: [String: ConsentChannel] = [
+        "phone": .voice, "call": .voice, "calls": .voice, "telefon": .voice, "text": .sms, "mail": .email,
     ]
-    private static let channels: [String: ConsentChannel] = ["phone": .voice, "call": .voice, "text": .sms]
-    private static let refusalHeadings = TableField(
-        "refusal", words: ["unsubscribed", "opt-out", "optout", "opted out", "revoked", "withdrawn", "do not", "dnc"])
+    private static let timeHeadings = TableField(
+        "time",
+        ["date", "consent date", "opt-in date", "given at", "timestamp", "confirm time", "confirmed at", "opt-in time"]
+            + ["consent timestamp", "email marketing consent timestamp", "subscribed at", "date subscribed", "Datum"]
+            + ["subscription date", "signup date", "Anmeldedatum"])
     /// A day in the organization's zone can start this long before or after the customer's.
     private static let zoneTolerance: TimeInterval = 86_400
 
@@ -34,8 +33,7 @@ struct ConsentImporter: Importer {
             TableField("action", ["consent", "opt-in", "opted in", "subscribed", "consent status", "status"]),
             label: "Granted or revoked"),
         ImportField(
-            TableField("time", ["date", "consent date", "opt-in date", "given at", "timestamp"]), label: "Time",
-            type: .date, isRequired: true),
+            Self.timeHeadings, label: "Time", type: .date),
         ImportField(TableField("expiresAt", ["expires", "expiry", "valid until"]), label: "Expires", type: .date),
         ImportField(TableField("givenBy", ["name", "full name"]), label: "Given by"),
         ImportField(TableField("source", ["origin", "form"]), label: "Source"),
@@ -47,8 +45,9 @@ struct ConsentImporter: Importer {
     /// Of times without an offset.
     let zone: TimeZone
     let now: Date
+    var marks = WithdrawalMarks()
 
-    func prepare(_ file: inout ImportFile) {
+    mutating func prepare(_ file: inout ImportFile) {
         func has(_ field: String) -> Bool { file.mapping[field]?.isEmpty == false }
         if !["address", "phone", "email"].contains(where: has) {
             file.refuse("no column is chosen for phone numbers or email addresses")
@@ -59,26 +58,28 @@ struct ConsentImporter: Importer {
         for (field, value) in given where value == nil && !has(field) {
             file.refuse("the file has no column “\(field)”: map one, or give one \(field) for all rows")
         }
-        let unread = file.freeColumns.map { file.table.columns[$0] }.filter { $0.filledCount > 0 }
-        if let column = unread.first(where: { Self.refusalHeadings.matches($0.heading) }) {
-            file.refuse(
-                "the column “\(column.name.prefix(60))” seems to mark refusals, which would become consents: "
-                    + "replace it with a column “Consent” that says yes or no")
+        marks = WithdrawalMarks(file.table, now: now)
+        if marks.isNegative(file.mapping["action"]?.first) { file.mapping["action"] = [] }
+        let hasMarks = file.dataColumns.contains(where: marks.isNegative)
+        if !has("time"), !hasMarks {
+            file.refuse("the file has no column “time”: map the one with each decision's date")
         }
-        if !has("action") { file.warn("allGranted", "No column says granted or revoked, so every row is a consent.") }
+        if !has("action") {
+            file.warn("allGranted", "No column says granted or revoked, so every row without an opt-out is a consent.")
+        }
     }
 
     func read(_ row: inout ImportRow) throws -> ConsentRecords.Entry? {
-        let action = try action(of: row)
         let channel = try channel(of: row)
+        let own = WithdrawalMarks.Channel(rawValue: channel.rawValue) ?? .email
+        let found = marks.marks(in: row.source).filter { $0.channels.contains(own) }
+        let action = found.isEmpty ? try action(of: row, on: own) : .revoked
         let purpose = try purpose(of: row, action)
-        let written = try row.required("time", row.date("time"))
-        guard written.year >= 1970 else { throw row.refusal("time", "is before 1970") }
-        guard instant(written, orSecond: 0) <= now + Self.zoneTolerance else {
-            throw row.refusal("time", "is in the future")
+        let mark = found.first(where: \.isDate) ?? found.first
+        if let column = mark?.column, column != row.column("action") {
+            row.warn("withdrawn", "The rows that this column marks are recorded as revocations.", column: column)
         }
-        // A revocation covers its whole day, so that it overrides a consent of that day.
-        let time = min(now, instant(written, orSecond: action == .granted ? 0 : 86_399))
+        let time = try time(of: row, action, markedBy: mark)
         var entry = ConsentRecords.Entry(
             action, to: purpose, on: channel, address: try address(of: row, on: channel), at: time)
         entry.givenBy = try row.value("givenBy")
@@ -103,12 +104,31 @@ struct ConsentImporter: Importer {
     }
 
     /// An empty cell is no consent.
-    private func action(of row: ImportRow) throws -> ConsentRecord.Action {
-        guard row.column("action") != nil else { return .granted }
-        guard let action = Self.actions[Self.word(try row.required("action", row.text("action")))] else {
-            throw row.refusal("action", "is neither granted nor revoked")
+    private func action(of row: ImportRow, on channel: WithdrawalMarks.Channel) throws -> ConsentRecord.Action {
+        if let column = row.column("action") {
+            _ = try row.required("action", row.text("action"))
+            guard let isGranted = WithdrawalMarks.isActive(row.source[column]) else {
+                throw row.refusal("action", "is neither granted nor revoked")
+            }
+            if !isGranted { return .revoked }
         }
-        return action
+        guard let column = marks.unconfirmed(in: row.source, on: channel) else { return .granted }
+        throw row.refusal(column: column, row.source[column].isEmpty ? "is empty" : "is neither granted nor revoked")
+    }
+
+    /// A revocation covers its whole day, so that it overrides a consent of that day. An undated mark is from now.
+    private func time(
+        of row: ImportRow, _ action: ConsentRecord.Action, markedBy mark: WithdrawalMarks.Mark?
+    ) throws -> Date {
+        let column = mark?.isDate == true ? mark?.column : row.column("time")
+        let date = try row.read(column: column, TableRow.date)
+        if date == nil, let mark, mark.column != row.column("action") { return now }
+        let written = try row.required("time", date)
+        guard written.year >= 1970 else { throw row.refusal(column: column, "is before 1970") }
+        guard instant(written, orSecond: 0) <= now + Self.zoneTolerance else {
+            throw row.refusal(column: column, "is in the future")
+        }
+        return min(now, instant(written, orSecond: action == .granted ? 0 : 86_399))
     }
 
     private func channel(of row: ImportRow) throws -> ConsentChannel {
@@ -127,7 +147,8 @@ struct ConsentImporter: Importer {
             return action == .revoked ? defaults.purpose : try row.required("purpose", defaults.purpose)
         }
         if purposes[text] != nil { return text }
-        let named = purposes.filter { $0.value.name.lowercased() == text.lowercased() }
+        let keys = CellLabel.keys(of: text)
+        let named = purposes.filter { !keys.isDisjoint(with: [$0.key, $0.value.name].flatMap(CellLabel.keys)) }
         guard named.count == 1 else { throw row.refusal("purpose", "is not the id or the name of one consent purpose") }
         return named.first?.key
     }

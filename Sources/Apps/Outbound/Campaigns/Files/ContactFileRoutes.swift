@@ -3,6 +3,7 @@ import Database
 import Imports
 import JSONDocuments
 import Tables
+import TandemSDK
 
 /// Previews and imports files of contacts.
 struct ContactFileRoutes: Sendable {
@@ -45,16 +46,20 @@ struct ContactFileRoutes: Sendable {
     @Sendable private func upload(_ call: Call, _ user: Principal, _ run: ImportRun) async throws -> ListImport? {
         let list = try await stores.lists.document(call["id"], for: user)
         try user.requireOwn(list)
-        let rows = try await run.open(ContactImporter(list.columns, country: stores.country(or: list.country)))
+        let rows = try await run.open(importer(for: list, country: list.country, user))
         try await run.transaction { transaction in
-            guard !run.isDryRun else { return try await predict(rows, for: call["id"], in: transaction) }
+            guard !run.isDryRun else { return try await predict(rows, for: call["id"], run, in: transaction) }
             let began = call.services.now
             let store = try await ContactStore(list: call["id"], in: transaction)
+            var hasWithdrawn = false
             try await rows.store { contacts in
-                try await store.save(contacts, first: false, at: began).map { saved in
+                hasWithdrawn = hasWithdrawn || contacts.contains { !$0.isCallable }
+                return try await store.save(contacts, first: false, at: began).map { saved in
                     saved.map { $0.isNew ? .created : .updated } ?? Self.repetition
                 }
             }
+            if hasWithdrawn, list.names(of: .key).isEmpty { try await store.stopPredecessors() }
+            try await RepeatedAddresses.report(among: store.listWithBatch, to: run, in: transaction)
             try await store.recordLeaders(of: list)
             try await store.close(call.services)
         }
@@ -65,9 +70,9 @@ struct ContactFileRoutes: Sendable {
         _ call: Call, _ user: Principal, _ run: ImportRun
     ) async throws -> ContactFilePreview? {
         let list = try await previewedList(call, user)
-        let country = try await stores.country(or: list?.country ?? call.query["country"])
-        let rows = try await run.open(ContactImporter(list?.columns, country: country), despiteErrors: true)
-        try await run.transaction { try await predict(rows, for: call.query["list"] ?? "", in: $0) }
+        let importer = try await importer(for: list, country: list?.country ?? call.query["country"], user)
+        let rows = try await run.open(importer, despiteErrors: true)
+        try await run.transaction { try await predict(rows, for: call.query["list"] ?? "", run, in: $0) }
         let table = rows.file.table
         var preview = ContactFilePreview(
             headings: table.columns.map(\.name),
@@ -80,6 +85,22 @@ struct ContactFileRoutes: Sendable {
         preview.result.added += preview.result.updated
         preview.result.updated = 0
         return preview
+    }
+
+    /// - Parameter list: nil takes the columns that the file suggests.
+    private func importer(for list: ContactList?, country: String?, _ user: Principal) async throws -> ContactImporter {
+        let services = stores.services
+        var importer = ContactImporter(list?.columns, country: try await stores.country(or: country), now: services.now)
+        guard list?.names(of: .owner).isEmpty != true else { return importer }
+        var cursor: String?
+        repeat {
+            let page = try await services.cluster.client(forChannel: Campaigns.name).agents(after: cursor)
+            for agent in page.items where user.sees(agent.division?.nonBlank) {
+                importer.owners.add(id: agent.id, name: agent.name)
+            }
+            cursor = page.nextCursor
+        } while cursor != nil
+        return importer
     }
 
     /// Returns the stored list that the query names, or the one that it describes.
@@ -96,14 +117,15 @@ struct ContactFileRoutes: Sendable {
     }
 
     private func predict(
-        _ rows: ImportRows<ContactImporter>, for list: String, in transaction: Transaction
+        _ rows: ImportRows<ContactImporter>, for list: String, _ run: ImportRun, in transaction: Transaction
     ) async throws {
         let seen = try await DryRunKeys(in: transaction)
         try await rows.store { contacts in
             let keys = contacts.map(\.key)
-            var first = try await seen.insert(keys)
+            var first = try await seen.insert(keys, addresses: contacts.map(\.addresses))
             let known = try await ContactStore.known(keys, of: list, in: transaction)
             return keys.map { first.remove($0) == nil ? Self.repetition : known.contains($0) ? .updated : .created }
         }
+        try await RepeatedAddresses.report(among: seen.merged(into: list), to: run, in: transaction)
     }
 }

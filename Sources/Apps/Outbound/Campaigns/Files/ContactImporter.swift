@@ -1,3 +1,5 @@
+import AppCore
+import Foundation
 import Imports
 import Tables
 
@@ -8,9 +10,14 @@ struct ContactImporter: Importer {
     let policy: ImportPolicy
     private var columns: [ContactList.Column]
     private var reader: ContactReader
+    private let now: Date
+    private var marks = WithdrawalMarks()
+    /// The agents whom an owner column can name.
+    var owners = StaffSheet.References()
 
     /// - Parameter columns: nil takes those that the file suggests.
-    init(_ columns: [ContactList.Column]?, country: String?) {
+    init(_ columns: [ContactList.Column]?, country: String?, now: Date) {
+        self.now = now
         self.columns = columns ?? []
         policy = ImportPolicy(limits: ListImport.limits, country: country)
         reader = ContactReader(columns: self.columns, country: country)
@@ -32,6 +39,7 @@ struct ContactImporter: Importer {
             reader = ContactReader(columns: columns, country: file.phones.country)
             file.fields = fields
         }
+        marks = WithdrawalMarks(file.table, now: now)
         let loose = file.mapping
         file.mapping = loose.filter { file.isChosen($0.key) }
         for column in unmapped(in: file) { mapByHeading(column, in: &file) }
@@ -54,13 +62,35 @@ struct ContactImporter: Importer {
     mutating func read(_ row: inout ImportRow) throws -> ContactReader.Contact? {
         var cells: [String?] = []
         for column in columns { cells.append(try value(of: column, in: &row)) }
-        do { return try reader.contact(of: cells) } catch {
+        var contact: ContactReader.Contact
+        do { contact = try reader.contact(of: cells) } catch {
             let name = columns.first { $0.name == error.column }.map { $0.heading ?? $0.name }
             throw RowRefusal("\(name ?? "The row") \(error.reason).", field: error.column)
         }
+        for mark in marks.marks(in: row.source) { apply(mark, to: &contact, in: &row) }
+        return contact
     }
 
     func values(of contact: ContactReader.Contact) -> [String: String] { contact.values }
+
+    /// Removes the addresses of the refused channels. A contact without any other is stored as uncallable, so that the
+    /// row also stops the contact that it replaces.
+    private func apply(_ mark: WithdrawalMarks.Mark, to contact: inout ContactReader.Contact, in row: inout ImportRow) {
+        let refused = contact.addresses.filter {
+            ContactReader.isEmail($0) ? mark.channels.contains(.email) : mark.channels != [.email]
+        }
+        guard !refused.isEmpty else { return }
+        guard refused.count < contact.addresses.count else {
+            contact.isCallable = false
+            return row.warn("withdrawn", "The contacts that this column marks are uncallable.", column: mark.column)
+        }
+        contact.addresses.removeAll(where: refused.contains)
+        for column in columns where [.phone, .email].contains(column.type) {
+            if contact.values[column.name].map(refused.contains) == true { contact.values[column.name] = nil }
+        }
+        row.warn(
+            "addressWithdrawn", "The numbers or addresses that this column marks are left out.", column: mark.column)
+    }
 
     private mutating func value(of column: ContactList.Column, in row: inout ImportRow) throws -> String? {
         guard let index = row.column(column.name), case let cell = row.source[index], !cell.isEmpty else { return nil }
@@ -75,6 +105,11 @@ struct ContactImporter: Importer {
             return column.type == .text ? cell.text : nil
         }
         if column.type == .phone { return try row.phone(column: index) }
+        if column.type == .text, column.name == "language" { return row.language(text, at: index) }
+        if column.type == .owner {
+            if let agent = try? owners.id(of: text) { return agent }
+            row.warn("unknownOwner", "Some owners are no agents, so nobody gets their contacts.", column: index)
+        }
         do { return try reader.value(of: column.type == .text ? cell.text : text, as: column.type) } catch {
             throw row.refusal(column.name, error.reason)
         }

@@ -24,6 +24,8 @@ struct TaskImporter: Importer {
     /// The columns of the tag and the customer, which are used before the row is classified.
     private var keyColumns: Set<Int> = []
     private var tags: Set<String> = []
+    /// Of the columns that fill no field. A task can well be about a blocked card or an inactive account.
+    private var marks = WithdrawalMarks()
 
     /// - Parameter shape: nil if the worktype cannot be read now.
     init(_ point: CapturePoint, shape: TaskShape?, country: String?, limits: TableLimits) {
@@ -72,6 +74,7 @@ struct TaskImporter: Importer {
         let undeclared = chosen.union(file.mapping.keys).filter { shape.types[$0] == nil }.sorted()
         file.fields += undeclared.filter(names.contains).map { ImportField(TableField($0), label: $0) }
         if hasWorktype {
+            marks = WithdrawalMarks(file.table, among: file.freeColumns)
             file.table.trust(numberColumns: Set(file.mapping.filter { shape.isNumber($0.key) }.values.joined()))
         }
         if file.mapping["name"] == nil, let expected = point.columns.first(where: { $0.field == "name" }) {
@@ -113,6 +116,9 @@ struct TaskImporter: Importer {
         var sheet = Notation.Sheet(mapping: mapping)
         var cells: [JSONValue.Member] = []
         if let problem = row.problem { sheet.mistakes.append(.init(detail: problem.description)) }
+        if let mark = marks.ending(in: row) {
+            sheet.mistakes.append(.init(detail: row.error(mark.column, WithdrawalMarks.refusal).reason))
+        }
         for (index, column) in columns.enumerated() {
             let cell = row[index]
             var text = cell.textShowingDamage

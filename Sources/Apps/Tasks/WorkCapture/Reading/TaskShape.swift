@@ -126,8 +126,7 @@ struct TaskShape: Sendable {
         guard var value = try notation.convert(cell.value, to: type, column: cell.name) else { return }
         if let text = value.text {
             if field == Self.tag { try Self.checkTag(text) }
-            let similar = choices[field]?.filter { $0.lowercased() == text.lowercased() } ?? []
-            if similar.count == 1 { value = .text(similar[0]) }
+            if let known = choices[field], let choice = CellLabel.match(text, among: known) { value = .text(choice) }
         }
         if let added = value.list {
             value = .list(added.reduce(into: fields[field]?.list ?? []) { if !$0.contains($1) { $0.append($1) } })

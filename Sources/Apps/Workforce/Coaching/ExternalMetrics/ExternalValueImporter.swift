@@ -12,6 +12,7 @@ struct ExternalValueImporter: Importer {
     /// The zone of times without an offset. Without it, they count for their date.
     private let zone: TimeZone?
     private var lines: [String: Int] = [:]
+    private var marks = WithdrawalMarks()
 
     init(_ actions: ExternalValueActions, zone: TimeZone?) {
         self.actions = actions
@@ -31,7 +32,10 @@ struct ExternalValueImporter: Importer {
         ]
     }
 
+    mutating func prepare(_ file: inout ImportFile) { marks = WithdrawalMarks(file.table, among: file.freeColumns) }
+
     mutating func read(_ row: inout ImportRow) throws -> ExternalValue? {
+        try row.requireActive(marks)
         let name = try row.required("agent", row.text("agent"))
         let (date, time) = try moment(of: row)
         let number = try number(in: &row)
