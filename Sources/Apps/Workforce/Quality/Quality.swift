@@ -58,6 +58,11 @@ package enum Quality: RecordingObserver, ConversationProtector, RollbackRepair, 
         CREATE INDEX ON screen_coverage USING gist (tstzrange(began, updated, '[]')) WHERE updated - began > '1 hour';
         """,
         "ALTER TABLE screen_parts ADD connected_monitors integer; ALTER TABLE screen_coverage ADD monitor_missing integer",
+        """
+        -- An invitation after every conversation was the default.
+        UPDATE configuration SET document = regexp_replace(document::text, '"quietDays": *0', '"quietDays":7')::json
+        WHERE kind = 'quality-policies' AND document->'survey'->>'quietDays' = '0'
+        """,
     ]
     package static let protectedConversations: SQL =
         "SELECT conversation FROM quality_interactions WHERE protection IS NOT NULL"

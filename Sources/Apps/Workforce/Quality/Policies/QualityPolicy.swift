@@ -81,7 +81,7 @@ struct QualityPolicy: ConfigurationKind {
                 .identifier, note: "The invitation, with {{surveyUrl}} and optionally {{contact.name}}.",
                 references: "notification-templates"),
             "linkDays": FieldRule(.integer(1...365), title: "The link works for (days)", standard: 14),
-            "quietDays": FieldRule(.integer(0...365), title: "Days between a customer's invitations", standard: 0),
+            "quietDays": FieldRule(.integer(0...365), title: "Days between a customer's invitations", standard: 7),
             "onlyIfRequested": FieldRule(
                 title: "Only if a flow invites", note: "The customer must have passed a Survey invitation step."),
         ]

@@ -21,7 +21,7 @@ struct SurveyInvitation {
     private let token = Signer.randomID()
     private var message: SystemMessages.Message?
     private var omission: String?
-    /// The digests of the customer's known addresses, if a flow has named another.
+    /// The digests of the customer's known addresses, any of which can have had an invitation.
     private var otherRecipients: [String] = []
 
     init?(
@@ -52,12 +52,14 @@ struct SurveyInvitation {
             conversation.customer?["email"], profile?.emails?.first, conversation.customer?["phone"],
             profile?.phones?.first,
         ].compactMap(\.self)
+        otherRecipients = (addresses + (profile?.emails ?? []) + (profile?.phones ?? [])).compactMap {
+            try? ContactReader.address($0, country: nil).digest
+        }
         if let address = choice?.address {
             guard (try? ContactReader.address(address, country: nil)) != nil else {
                 omission = "The address from the flow is neither an email address nor an international phone number."
                 return
             }
-            otherRecipients = addresses.compactMap { try? ContactReader.address($0, country: nil).digest }
             addresses = [address]
         }
         let chosen = try await stores.services.language(of: conversation)
@@ -97,9 +99,10 @@ struct SurveyInvitation {
         if try await store.hasInvited(forContactOf: interaction) {
             omission = "The conversation was reopened, and the customer has already been invited to rate it."
         } else if let recipient, settings.quietDays > 0 {
-            try await transaction.lock("surveys/\(recipient)")
+            let recipients = Set([recipient] + otherRecipients).sorted()
+            for recipient in recipients { try await transaction.lock("surveys/\(recipient)") }
             let start = now - 86_400 * Double(settings.quietDays)
-            if try await store.hasInvited([recipient] + otherRecipients, after: start) {
+            if try await store.hasInvited(recipients, after: start) {
                 omission = "The customer was invited less than \(settings.quietDays) days ago."
             }
         }
