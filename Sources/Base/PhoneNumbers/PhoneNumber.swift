@@ -78,6 +78,9 @@ public struct PhoneNumber: Equatable, Sendable {
     /// Without the +, as 49.
     public var callingCode: String { String(decoding: plan.callingCode, as: UTF8.self) }
 
+    /// The ISO 3166 code of the country by whose plan it was read. Several countries can share a calling code.
+    public var country: String { plan.country }
+
     /// The E.164 form before the country changed its numbering plan, if that affected this number.
     public var beforeRenumbering: String? { olderNational.map(text) }
 

@@ -51,10 +51,12 @@ enum CampaignReports {
 
     private static var calls: [Metric] {
         let dials = Metric("dials", "Dials", "Calls placed.", if: "\(isCall) AND is_placed")
-        let contacts = count(
-            "contacts", "Contacts", "Calls that a person answered, including abandoned ones.", AttemptResult.liveAnswers
-        )
-        let abandons = count("abandons", "Abandons", "Contacts who got no agent in time.", [.abandoned])
+        let contacts = Metric(
+            "contacts", "Contacts", "Calls that a person answered, including abandoned ones.",
+            if: "(\(AttemptResult.sql(AttemptResult.liveAnswers)) OR counts_as_person IS TRUE)")
+        let abandons = Metric(
+            "abandons", "Abandons", "Contacts who got no agent in time.",
+            if: "(result = 'abandoned' OR counts_as_person IS TRUE)")
         func seconds(_ id: String, _ title: String, _ note: String, _ value: String) -> Metric {
             Metric(
                 id, title, note,
@@ -102,6 +104,7 @@ enum CampaignReports {
         let rejected: [AttemptResult] = [.rejected, .optedOut]
         let skipped: [AttemptResult] = [
             .doNotContact, .uncallable, .rule, .noAddress, .unknownTimeZone, .missingValue, .tooLong, .noConsent,
+            .duplicate,
         ]
         return [
             count(

@@ -34,9 +34,9 @@ package struct CampaignStores: Sendable {
     package func plan(_ id: String) async throws -> CampaignPlan? {
         guard let campaign = try await cached(id, in: campaigns) else { return nil }
         let list = try await required(campaign.list, in: lists)
-        var gate = try await gate(
-            on: campaign.channel, lists: campaign.doNotContactLists + [campaign.optOutList].compactMap(\.self),
-            times: campaign.callableTimes)
+        var gate = try await gate(on: campaign.channel, lists: ListScope(of: campaign), times: campaign.callableTimes)
+        if campaign.channel != .email, campaign.anyHour != true { gate.times = gate.times ?? .daytime }
+        if campaign.allowsDuplicates != true { gate.duplicates = campaign.alwaysRunning ? .skippedForADay : .skipped }
         gate.filter = try campaign.filter.map(CELExpression.init)
         gate.campaign = id
         gate.consentPurpose = campaign.consentPurpose
@@ -51,9 +51,10 @@ package struct CampaignStores: Sendable {
         return plan
     }
 
-    package func gate(on channel: OutboundChannel, lists: [String], times id: String?) async throws -> Gate {
+    package func gate(on channel: OutboundChannel, lists: ListScope, times id: String?) async throws -> Gate {
         var gate = Gate(channel: channel)
-        for list in lists { gate.lists[list] = try await required(list, in: doNotContact) }
+        for list in lists.named { _ = try await required(list, in: doNotContact) }
+        gate.lists = lists
         if let id { gate.times = try await required(id, in: times) }
         return gate
     }

@@ -82,6 +82,19 @@ package enum Campaigns: Feature {
             ADD abandon_streak integer NOT NULL DEFAULT 0;
         """,
         AttemptWindow.schema,
+        """
+        -- The first start, or the last recycling of all contacts. Earlier attempts make no contact a duplicate.
+        ALTER TABLE campaign_cursors ADD round_began timestamptz;
+        -- Set on as many of the calls with the result machine as the campaign's estimate takes for people.
+        ALTER TABLE campaign_attempts ADD counts_as_person boolean;
+        """,
+        """
+        -- Hanging up on machines without an estimate was the default, and made silent calls that no cap counted.
+        UPDATE configuration
+        SET document = regexp_replace(document::text, '"detectsMachines": *true', '"detectsMachines":false')::json
+        WHERE kind = 'campaigns' AND document->'dialing'->>'mode' <> 'agentless'
+            AND document->'dialing'->>'onMachine' = 'hangUp' AND document->'dialing'->>'machineErrorPercent' IS NULL
+        """,
     ]
 
     package static func declare(in declarations: inout Registry.Declarations) {

@@ -2,6 +2,7 @@ import AppCore
 import CallControl
 import Campaigns
 import Foundation
+import Localization
 
 /// Translates between a campaign's settings and results, and a call's instructions and progress.
 extension CampaignCall {
@@ -59,12 +60,16 @@ extension CampaignCall {
 extension DialingSettings {
     /// Returns what a person and a machine get, and the message of an abandoned call.
     func treatments(
-        _ values: [String: String]
+        of candidate: Candidate, at number: String
     ) throws -> (person: CampaignCall.Treatment, machine: CampaignCall.Treatment?, abandoned: String) {
-        func render(_ text: String?) throws -> String { try ContactTemplate(text ?? "").render(values) }
+        var numbers = NumberStyle(for: candidate, at: number, country: nil)
+        numbers.language = LanguageTag(language)
+        func render(_ text: String?) throws -> String {
+            try ContactTemplate(text ?? "").render(candidate.values, numbers: numbers)
+        }
         guard mode != .preview else { return (.agent, nil, "") }
         let machine: CampaignCall.Treatment? =
-            switch detectsMachines ? onMachine : nil {
+            switch machineAction {
             case nil: nil
             case .hangUp: .hangUp
             case .agent: .agent

@@ -48,7 +48,9 @@ final class CampaignCalls: CallSource {
             guard case .outside = routes.destination(of: number, from: divisions) else {
                 return .skip(.noRoute, "No outbound route allows calls to the number.")
             }
-            do { _ = try dialing.treatments(candidate.values) } catch { return .skip(.missingValue, "\(error)") }
+            do { _ = try dialing.treatments(of: candidate, at: number) } catch {
+                return .skip(.missingValue, "\(error)")
+            }
             return nil
         }
         return plan
@@ -147,7 +149,7 @@ final class CampaignCalls: CallSource {
             let problem = "The last \(limits.failures) calls have failed. \(cause)"
             try await runs.hold(call.campaign, seconds: Self.failurePause, because: problem)
         }
-        guard call.progress.waitingSince != nil,
+        guard call.progress.waitingSince != nil || call.isAbandoned,
             try await runs.count(isBad: call.isAbandoned, in: .abandons, of: call.campaign) >= limits.abandons,
             let plan = try await ledger.stores.plan(call.campaign), let dialing = plan.campaign.dialing
         else { return }

@@ -275,7 +275,8 @@ actor DialLoop {
         var new: [CampaignCall] = []
         for (attempt, candidate) in started {
             var call = CampaignCall(attempt: attempt.id, to: attempt.address ?? "", of: plan, now: now)
-            (call.onPerson, call.onMachine, call.abandonMessage) = try dialing.treatments(candidate.values)
+            (call.onPerson, call.onMachine, call.abandonMessage) = try dialing.treatments(
+                of: candidate, at: call.number)
             call.attributes = plan.attributes(of: candidate, attempt: attempt.id)
             call.agentsWithoutPhone = withoutPhone
             new.append(call)

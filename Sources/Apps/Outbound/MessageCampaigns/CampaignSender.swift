@@ -63,16 +63,10 @@ struct CampaignSender: CampaignRunner {
         var model = NewAttempt(campaign.campaign.channel, mode: "campaign")
         model.sender = context.account.ownAddress
         let channel = model.channel
-        @Sendable func content(for candidate: Candidate, at address: String) throws -> NoticeContent {
-            let link = channel == .email ? UnsubscribeLink(address: address, campaign: campaign.id).url(services) : nil
-            return switch source {
-            case .own(let composer): try composer.content(candidate.values, unsubscribeURL: link, services.catalogue)
-            case .approved(let composer): try composer.content(candidate.values)
-            }
-        }
+        let content = try await writer(of: campaign, from: source)
         plan.gate.objection = { candidate, address in
             do {
-                return Composer.excess(of: try content(for: candidate, at: address), on: channel).map {
+                return Composer.excess(of: try content(candidate, address), on: channel).map {
                     .skip(.tooLong, $0)
                 }
             } catch {
@@ -83,7 +77,7 @@ struct CampaignSender: CampaignRunner {
             for (attempt, candidate) in taken {
                 var notice = ChannelNotice(
                     id: attempt.id, to: attempt.address ?? "",
-                    content: try content(for: candidate, at: attempt.address ?? "")
+                    content: try content(candidate, attempt.address ?? "")
                 )
                 notice.queue = plan.campaign.queue
                 notice.replySeconds = 3_600 * Double(messaging.replyHours)
@@ -96,6 +90,24 @@ struct CampaignSender: CampaignRunner {
             try await runs.setNextSend(of: plan.id, to: next, in: transaction)
         }
         if !taken.isEmpty { outbox.announce() }
+    }
+
+    /// Returns a function that composes the message to a contact at one of its addresses.
+    private func writer(
+        of plan: CampaignPlan, from source: Source
+    ) async throws -> @Sendable (Candidate, String) throws -> NoticeContent {
+        let home = plan.list.names(of: .number).isEmpty ? nil : try await services.country()
+        let country = plan.list.country ?? home
+        return { candidate, address in
+            let numbers = NumberStyle(for: candidate, at: address, country: country)
+            let isMail = plan.campaign.channel == .email
+            let link = isMail ? UnsubscribeLink(address: address, campaign: plan.id).url(services) : nil
+            return switch source {
+            case .own(let composer):
+                try composer.content(candidate.values, numbers: numbers, unsubscribeURL: link, services.catalogue)
+            case .approved(let composer): try composer.content(candidate.values, numbers: numbers)
+            }
+        }
     }
 
     /// - Throws: ``ChannelFailure`` if the account or the template cannot be used.

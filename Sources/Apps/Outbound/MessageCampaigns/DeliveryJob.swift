@@ -163,10 +163,13 @@ struct DeliveryJob: Sendable {
         }
         var candidate = Candidate(addresses: [parcel.notice.to])
         candidate.timeZone = parcel.timeZone
+        let lists = ListScope(
+            ofSingleMessageIn: parcel.divisions ?? [attempt.division].compactMap(\.self), adding: parcel.lists,
+            ignoring: parcel.ignoredLists ?? [])
         do {
             return try await ledger.clear(
                 attempt, for: candidate,
-                through: ledger.stores.gate(on: attempt.channel, lists: parcel.lists, times: parcel.times))
+                through: ledger.stores.gate(on: attempt.channel, lists: lists, times: parcel.times))
         } catch let failure as ProviderFailure {
             return .wait(until: services.now, .withdrawn, "\(failure)")
         } catch let problem as Problem where problem.status == 409 {

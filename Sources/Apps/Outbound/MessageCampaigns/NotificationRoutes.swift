@@ -28,7 +28,11 @@ struct NotificationRoutes: Sendable {
                 note: "Keeps the text out of the transcript, as for a one-time code.", standard: false),
             "unsubscribe": FieldRule(note: "Adds a one-click unsubscribe link to an email.", standard: false),
             "doNotContactLists": FieldRule(
-                .identifier, note: "The suppression list always applies.", standard: [], count: 0...20),
+                .identifier, note: "Besides the suppression list and the lists that agents obey.", standard: [],
+                count: 0...20),
+            "ignoredDoNotContactLists": FieldRule(
+                .identifier, note: "Lists that must not stop this message, such as a one-time code.", standard: [],
+                count: 0...20),
             "callableTimes": FieldRule(.identifier, note: "The message waits for them."),
             "timeZone": FieldRule(.text(1...64), note: "The recipient's; by default that of the phone number."),
             "expiresInSeconds": FieldRule(
@@ -50,6 +54,7 @@ struct NotificationRoutes: Sendable {
         let sensitive: Bool
         let unsubscribe: Bool
         let doNotContactLists: [String]
+        let ignoredDoNotContactLists: [String]
         let callableTimes: String?
         let timeZone: String?
         let expiresInSeconds: Int?
@@ -157,7 +162,9 @@ struct NotificationRoutes: Sendable {
             account: context.key, notice: notice,
             expiresAt: services.now + (input.expiresInSeconds.map { Double($0) } ?? Outbox.lifetime),
             extendedExpiry: input.expiresInSeconds == nil ? services.now + Outbox.longestLifetime : nil,
-            lists: input.doNotContactLists, times: input.callableTimes, timeZone: input.timeZone)
+            lists: input.doNotContactLists, ignoredLists: input.ignoredDoNotContactLists,
+            divisions: attempt.division == nil ? user.divisions : nil, times: input.callableTimes,
+            timeZone: input.timeZone)
         let stored = try await services.database.transaction { transaction in
             if try await NewAttempt.insert([attempt], now: services.now, in: transaction) > 0 {
                 try await outbox.add(parcel, campaign: nil, in: transaction)
@@ -173,8 +180,12 @@ struct NotificationRoutes: Sendable {
 
     /// Checks the references, and returns the division of the queue.
     private func check(_ input: NewNotification, _ context: ChannelContext, _ user: Principal) async throws -> String? {
-        let references = input.doNotContactLists.enumerated().map {
-            ("do-not-contact-lists/\($1)", "/doNotContactLists/\($0)")
+        let lists = [
+            ("doNotContactLists", input.doNotContactLists),
+            ("ignoredDoNotContactLists", input.ignoredDoNotContactLists),
+        ]
+        let references = lists.flatMap { field, ids in
+            ids.enumerated().map { ("do-not-contact-lists/\($1)", "/\(field)/\($0)") }
         }
         for (name, pointer) in references
             + (input.callableTimes.map { [("callable-times/\($0)", "/callableTimes")] } ?? [])

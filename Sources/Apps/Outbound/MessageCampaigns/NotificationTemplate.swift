@@ -88,16 +88,18 @@ struct Composer: Sendable {
 
     /// - Parameter given: its value `language` chooses the translation.
     func content(
-        _ given: [String: String], unsubscribeURL: String?, _ catalogue: TextCatalogue
+        _ given: [String: String], numbers: NumberStyle? = nil, unsubscribeURL: String?, _ catalogue: TextCatalogue
     ) throws(ContactTemplate.Failure) -> NoticeContent {
         if let tag = LanguageTag(attributes: given)?.best(among: variants.keys), let variant = variants[tag] {
-            return try variant.content(given, unsubscribeURL: unsubscribeURL, catalogue)
+            return try variant.content(given, numbers: numbers, unsubscribeURL: unsubscribeURL, catalogue)
         }
+        var numbers = numbers
+        numbers?.language = LanguageTag(attributes: given) ?? language
         var values = given
         values[Self.unsubscribeName] = unsubscribeURL
         var content = try NoticeContent(
-            text: text.render(values), subject: subject?.render(values),
-            html: html?.render(values, escape: \.htmlEscaped))
+            text: text.render(values, numbers: numbers), subject: subject?.render(values, numbers: numbers),
+            html: html?.render(values, numbers: numbers, escape: \.htmlEscaped))
         guard content.text.nonBlank != nil else { throw .init("The message is empty.") }
         content.addUnsubscribeLink(unsubscribeURL, in: language, catalogue)
         return content

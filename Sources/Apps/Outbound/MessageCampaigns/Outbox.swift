@@ -16,6 +16,9 @@ struct Outbox: Sendable {
         var extendedExpiry: Date?
         /// The restrictions of a message without a campaign.
         var lists: [String] = []
+        var ignoredLists: [String]?
+        /// Their do-not-contact lists apply. By default that of the attempt.
+        var divisions: [String]?
         var times: String?
         var timeZone: String?
         /// See `Gate.isMarketing`.

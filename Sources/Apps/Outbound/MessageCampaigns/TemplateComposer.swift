@@ -2,6 +2,7 @@ import AppCore
 import Campaigns
 import Channels
 import Foundation
+import Localization
 
 /// Fills a template that the provider has approved with a contact's values.
 struct TemplateComposer: Sendable {
@@ -33,17 +34,20 @@ struct TemplateComposer: Sendable {
         guard isStarting else { return }
         let columns = Dictionary(list.columns.map { ($0.name, Self.sampleValue) }) { first, _ in first }
         // An expression may need a real value, such as a number.
-        guard let sample = try? content(columns) else { return }
+        guard let sample = try? content(columns, numbers: nil) else { return }
         try await ChannelNotice(id: "sample", to: context.account.ownAddress, content: sample).check(on: context)
     }
 
     var isMarketing: Bool { template.isMarketing }
 
-    func content(_ values: [String: String]) throws(ContactTemplate.Failure) -> NoticeContent {
+    func content(_ values: [String: String], numbers: NumberStyle?) throws(ContactTemplate.Failure) -> NoticeContent {
+        var numbers = numbers
+        numbers?.language = LanguageTag(template.language)
         var parameters: [String: String] = [:]
         for name in template.parameters {
             // WhatsApp refuses line breaks, tabs and runs of spaces in a value.
-            let words = try variables[name]?.render(values).split(whereSeparator: \.isWhitespace) ?? []
+            let words =
+                try variables[name]?.render(values, numbers: numbers).split(whereSeparator: \.isWhitespace) ?? []
             guard !words.isEmpty else { throw .init("The template's variable {{\(name)}} is empty.") }
             parameters[name] = words.joined(separator: " ")
         }

@@ -87,8 +87,11 @@ package struct CampaignCall: Codable, Equatable, Sendable {
     /// The time by which an agent must be on the line.
     package var deadline: Date? { isUnassigned ? progress.waitingSince.map { $0 + abandonSeconds } : nil }
 
-    /// Whether a person has answered, and got no agent in time.
+    /// Whether a person has answered, and got no agent in time. Only a person hangs up during the machine detection.
     package var isAbandoned: Bool {
+        if progress.isMachine == nil, onPerson == .agent, !isPreview, !progress.isLost {
+            return progress.answeredAt != nil && progress.endedAt != nil && progress.connectedAt == nil
+        }
         guard progress.isMachine == false, progress.waitingSince != nil else { return false }
         return progress.isOverdue || (progress.endedAt != nil && progress.connectedAt == nil)
     }

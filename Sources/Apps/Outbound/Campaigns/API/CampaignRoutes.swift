@@ -127,7 +127,7 @@ struct CampaignRoutes: Sendable {
                 }
                 try await runs.stop(plan.id, in: transaction)
             }
-            try await ContactQueue(campaign: plan.id).recycle(input.contacts, in: transaction)
+            try await ContactQueue(campaign: plan.id).recycle(input.contacts, now: services.now, in: transaction)
             if [.unknown, .all].contains(input.contacts) {
                 try await MissedMessages(campaign: plan.id, services: services).resolve(in: transaction)
             }

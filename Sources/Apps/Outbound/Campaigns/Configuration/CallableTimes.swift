@@ -52,6 +52,10 @@ package struct CallableTimes: ConfigurationKind {
     ]
     /// The days that are searched for the next window.
     private static let horizon = 8
+    /// Applies to the calls, SMS and WhatsApp messages of a campaign that names no others.
+    package static let daytime = Self(
+        name: "Daytime", windows: [Window(days: Window.Day.allCases, from: "09:00", to: "20:00")], closedDates: [],
+        zonesByNumber: [], division: nil)
 
     let name: String
     let windows: [Window]

@@ -76,8 +76,12 @@ package struct Campaign: ConfigurationKind {
             note: "Sorts the whole list again whenever contacts are added or changed. Otherwise new ones go last.",
             standard: false),
         "doNotContactLists": FieldRule(
-            .identifier, title: "Do-not-contact lists", standard: [], count: 0...20, unique: "",
-            references: "do-not-contact-lists"),
+            .identifier, title: "Required do-not-contact lists",
+            note: "These cannot be deleted. All shared lists and those of its division apply without being named.",
+            standard: [], count: 0...20, unique: "", references: "do-not-contact-lists"),
+        "ignoredDoNotContactLists": FieldRule(
+            .identifier, title: "Ignored do-not-contact lists", note: "The campaign contacts their entries.",
+            count: 0...20, unique: "", references: "do-not-contact-lists"),
         "optOutList": FieldRule(
             .identifier, title: "Opt-out list",
             note: "Takes opt-outs, and is checked too. Without it, they go on the suppression list.",
@@ -87,7 +91,10 @@ package struct Campaign: ConfigurationKind {
             note: "Contacts only addresses with a valid consent to this purpose on the campaign's channel.",
             references: "consent-purposes"),
         "callableTimes": FieldRule(
-            .identifier, note: "Applied in each contact's time zone.", references: "callable-times"),
+            .identifier, note: "In each contact's time zone. By default 09:00 to 20:00, except for email.",
+            references: "callable-times"),
+        "anyHour": FieldRule(note: "Also calls and writes at night. It cannot be combined with callableTimes."),
+        "allowsDuplicates": FieldRule(note: "Tries each contact, even if another has the same number or address."),
         "ruleSet": FieldRule(.identifier, references: "campaign-rule-sets"), "schedule": FieldRule(standard: [:]),
         "limits": FieldRule(standard: [:]),
         "alwaysRunning": FieldRule(note: "Waits for new contacts instead of completing.", standard: false),
@@ -104,9 +111,12 @@ package struct Campaign: ConfigurationKind {
     let sort: [Order]
     let sortsDynamically: Bool
     let doNotContactLists: [String]
+    let ignoredDoNotContactLists: [String]?
     let optOutList: String?
     let consentPurpose: String?
     let callableTimes: String?
+    let anyHour: Bool?
+    let allowsDuplicates: Bool?
     let ruleSet: String?
     let schedule: Schedule
     let limits: Limits
@@ -132,6 +142,14 @@ package struct Campaign: ConfigurationKind {
         if let start = schedule.startsAt, let end = schedule.endsAt, end <= start {
             problems.append(FieldProblem("/schedule/endsAt", "must be later than startsAt"))
         }
+        if anyHour == true, callableTimes != nil {
+            problems.append(FieldProblem("/anyHour", "cannot be combined with callableTimes"))
+        }
+        let lists = ListScope(of: self)
+        for (index, id) in lists.ignored.enumerated() where lists.named.contains(id) {
+            problems.append(
+                FieldProblem("/ignoredDoNotContactLists/\(index)", "is the opt-out list, or in doNotContactLists"))
+        }
         return problems
     }
 
@@ -149,6 +167,9 @@ package struct Campaign: ConfigurationKind {
         try await checks.expectDocument("agent-scripts", script, at: "/script")
         for (index, id) in doNotContactLists.enumerated() {
             try await checks.expectDocument("do-not-contact-lists", id, at: "/doNotContactLists/\(index)")
+        }
+        for (index, id) in (ignoredDoNotContactLists ?? []).enumerated() {
+            try await checks.expectDocument("do-not-contact-lists", id, at: "/ignoredDoNotContactLists/\(index)")
         }
         try await checks.expectDocument("do-not-contact-lists", optOutList, at: "/optOutList")
         try await checks.expectDocument("consent-purposes", consentPurpose, at: "/consentPurpose")
@@ -196,7 +217,7 @@ package struct Campaign: ConfigurationKind {
         }
         if (old.filter, old.sort, old.ruleSet, old.callableTimes, old.consentPurpose, old.limits.weekly) != (
             new.filter, new.sort, new.ruleSet, new.callableTimes, new.consentPurpose, new.limits.weekly
-        ) {
+        ) || old.anyHour != new.anyHour {
             try await queue.reconsider(in: transaction)
         }
     }

@@ -50,7 +50,7 @@ package struct ContactList: ConfigurationKind {
 
     package let name: String
     package let columns: [Column]
-    let country: String?
+    package let country: String?
     let timeZone: String?
     let personColumn: String?
     package let division: String?

@@ -55,11 +55,14 @@ package struct DialingSettings: APIModel {
             standard: .text(SpokenText.abandoned.english)),
         "minimumAgents": FieldRule(
             .integer(1...1_000), note: "With fewer, power and predictive are progressive.", standard: 7),
-        "detectsMachines": FieldRule(title: "Detect answering machines", note: "Not for previews.", standard: true),
+        "detectsMachines": FieldRule(
+            title: "Detect answering machines",
+            note: "Not for previews. By default on only for agentless, or with an estimate or another onMachine."),
         "onMachine": FieldRule(title: "When a machine answers", standard: "hangUp"),
         "machineErrorPercent": FieldRule(
             .number(0...100, step: nil), title: "People among detected machines (%)",
-            note: "Your estimate. They count as abandoned for the cap, unless machines go to an agent."),
+            note: "Your estimate, required to hang up on machines where agents take the calls. They count as abandoned."
+        ),
         "machineMessage": text("Left after the greeting; by default the message."),
         "machineFlow": FieldRule(.identifier, note: "By default the flow.", references: "flows"),
         "message": text("For agentless: spoken to a person, who can then press 9 to opt out."),
@@ -83,8 +86,8 @@ package struct DialingSettings: APIModel {
     package let abandonSeconds: Int
     package let abandonMessage: String
     package let minimumAgents: Int
-    package let detectsMachines: Bool
-    package let onMachine: MachineAction
+    let detectsMachines: Bool?
+    let onMachine: MachineAction
     let machineErrorPercent: Double?
     package let machineMessage: String?
     package let machineFlow: String?
@@ -93,6 +96,12 @@ package struct DialingSettings: APIModel {
     package let flow: String?
     package let language: String
     package let speechProvider: String?
+
+    /// Nil without machine detection.
+    package var machineAction: MachineAction? {
+        let isImplied = mode == .agentless || onMachine != .hangUp || machineErrorPercent != nil
+        return mode != .preview && detectsMachines ?? isImplied ? onMachine : nil
+    }
 
     /// Estimates the people among the calls that were taken for machines, and so got no agent.
     func mistakenPeople(amongMachines count: Int) -> Int? {
@@ -138,6 +147,9 @@ package struct DialingSettings: APIModel {
             )
             checks.expect(onMachine != .agent, "/dialing/onMachine", "cannot be agent in an agentless campaign")
         }
+        checks.expect(
+            machineAction != .hangUp || mode == .agentless || machineErrorPercent != nil,
+            "/dialing/machineErrorPercent", "is required to hang up on machines, because some of them are people")
         checks.expect(
             onMachine != .message || machineMessage ?? message != nil, "/dialing/machineMessage",
             "is required to leave a message")

@@ -32,7 +32,8 @@ package struct DoNotContactList: ConfigurationKind {
         "providerToken": FieldRule(
             .text(1...4_000), title: "Provider's token", note: "A bearer token, or DNCScrub's API key.", isSecret: true),
         "country": FieldRule(.text(2...2), note: "Of national numbers, as DE; by default the organization's."),
-        "campaignsOnly": FieldRule(title: "Campaigns only", note: "Agents may still call and write to its entries."),
+        "campaignsOnly": FieldRule(
+            title: "Campaigns only", note: "Agents and single messages may still reach its entries."),
         "division": FieldRule(.identifier),
     ]
 

@@ -16,7 +16,10 @@ package struct ContactTemplate: Sendable {
 
     package var references: [VariableReference] { template.references }
 
-    package func render(_ values: [String: String], escape: (String) -> String = { $0 }) throws(Failure) -> String {
+    /// - Parameter numbers: formats the results, so that expressions still get the stored values.
+    package func render(
+        _ values: [String: String], numbers: NumberStyle?, escape: (String) -> String = { $0 }
+    ) throws(Failure) -> String {
         var optional = values
         for path in template.requiredReferences.map(\.path) {
             if path[0] != "contact" {
@@ -27,8 +30,14 @@ package struct ContactTemplate: Sendable {
         }
         var variables = values.mapValues(JSONValue.text)
         variables["contact"] = .object(optional.map { .init($0, .text($1)) })
+        let used = numbers?.columns.filter { column in references.contains { $0.path.last == column } } ?? []
+        let amounts = used.compactMap { values[$0] }
         do {
-            return try template.render(ExpressionScope(variables)) { escape(TextTemplate.text(of: $0)) }
+            return try template.render(ExpressionScope(variables)) { value in
+                let text = TextTemplate.text(of: value)
+                guard let numbers, value.text == nil || amounts.contains(text) else { return escape(text) }
+                return escape(numbers.text(of: text))
+            }
         } catch {
             throw Failure("The template failed at \(error).")
         }

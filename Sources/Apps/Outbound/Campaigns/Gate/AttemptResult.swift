@@ -4,7 +4,8 @@ import AppCore
 package enum AttemptResult: String, Choice {
     // Calls that a person answered.
     case live, transferred, optOut, abandoned
-    // Other calls. `hungUp` ended during the machine detection, and `cancelled` rang when no agent was left.
+    // Other calls. `hungUp` is an agentless call that ended during the machine detection, and `cancelled` rang when no
+    // agent was left.
     case machine, hungUp, noAnswer, busy, badNumber, failed, cancelled
     // Messages.
     case sent, delivered, read, undelivered, rejected
@@ -17,7 +18,7 @@ package enum AttemptResult: String, Choice {
     // The reasons for which a contact is skipped.
     case doNotContact, optedOut, uncallable, filtered, rule, noAddress, noRoute, unknownTimeZone, missingValue,
         previewOnly
-    case tooLong, attemptLimit, noConsent
+    case tooLong, attemptLimit, noConsent, duplicate
     // The reasons for which a contact waits.
     case outsideHours, spacing, dailyLimit, weeklyLimit, inProgress, possibleOptOut
 

@@ -29,6 +29,9 @@ extension Gate {
     ) async throws -> [Verdict] {
         let question = DoNotContactProviders.Question(
             channel: channel, asker: campaign.map { "campaign:\($0)" } ?? "api")
+        let provided = try await lists?.lists(stores.services, in: stores.services.database).filter {
+            lists?.asksProvider(of: $1, id: $0) == true
+        }
         var refused: [String: Verdict] = [:]
         var asked: Set<String> = []
         var ahead = 0
@@ -37,16 +40,21 @@ extension Gate {
             var blocks: [String: Verdict] = known
             var verdicts: [Verdict] = []
             var chosen: [String] = []
+            var people: Set<String> = []
             for candidate in candidates where chosen.count < wanted + ahead {
+                if duplicates != .allowed, candidate.history.isEmpty, !people.isDisjoint(with: candidate.personKeys) {
+                    blocks[Candidate.blockKey(of: candidate.contact)] = Self.waitingForTwin(now)
+                }
                 let verdict = decide(candidate, blocks: blocks, refusals: refused, now: now)
                 if chosen.count < wanted { verdicts.append(verdict) }
                 guard case .attempt(let address) = verdict else { continue }
                 chosen.append(address)
+                people.formUnion(candidate.personKeys)
                 if channel == .voice { blocks[address] = Self.busy(now) }
             }
             let unknown = chosen.filter { asked.insert($0).inserted }
             var refusals: [String: Verdict] = [:]
-            for (id, list) in lists {
+            for (id, list) in provided ?? [:] {
                 refusals.merge(try await stores.providers.blocks(of: unknown, question, by: list, id: id)) { $1 }
             }
             if refusals.isEmpty { return verdicts }
@@ -61,7 +69,7 @@ extension Gate {
         let database: any SQLExecutor = transaction ?? services.database
         let addresses = candidates.flatMap(\.addresses)
         let now: Date = services.now
-        var blocks: [String: Verdict] = [:]
+        var blocks = try await duplicates(among: candidates, isLastCheck: !attempt.isEmpty, now: now, in: database)
         if channel == .voice || limits?.perDay != nil {
             let rows = try await database.query(
                 """
@@ -117,9 +125,17 @@ extension Gate {
         for address in try await consents.optedOut(among: addresses, on: channel.rawValue) {
             blocks[address] = .skip(.optedOut, "The contact is on the suppression list.")
         }
-        guard !lists.isEmpty else { return blocks }
-        for (address, id) in try await DoNotContactStore.listings(of: addresses, now: now, in: database) {
-            guard let list = lists[id] else { continue }
+        return blocks.merging(try await listed(among: addresses, services, in: database)) { $1 }
+    }
+
+    private func listed(
+        among addresses: [String], _ services: Services, in database: any SQLExecutor
+    ) async throws -> [String: Verdict] {
+        let listings = try await DoNotContactStore.listings(of: addresses, now: services.now, in: database)
+        guard !listings.isEmpty, let applying = try await lists?.lists(services, in: database) else { return [:] }
+        var blocks: [String: Verdict] = [:]
+        for (address, id) in listings {
+            guard let list = applying[id] else { continue }
             blocks[address] = .skip(.doNotContact, "The contact is on the do-not-contact list \"\(list.name)\".")
         }
         return blocks

@@ -38,9 +38,9 @@ package struct Candidate: Sendable {
         let columns = list?.columns.filter { $0.type == .phone || $0.type == .email } ?? []
         return addresses + columns.compactMap { values[$0.name] }
     }
+    var person: String? { list?.personColumn.flatMap { values[$0] }.map { "person:\($0.lowercased())" } }
     /// The values by which the same person is found in other lists, sorted.
     var identifiers: [String] {
-        let person = list?.personColumn.flatMap { values[$0] }.map { "person:\($0.lowercased())" }
         // A column that has become a phone column later can hold any text, which must not join strangers.
         let own = allAddresses.filter { addresses.contains($0) || $0.hasPrefix("+") || $0.contains("@") }
         return Set(own + [person].compactMap(\.self)).sorted()
@@ -100,7 +100,8 @@ package struct Gate: Sendable {
     /// Nil for a single message that a program sends, such as a sign-in code.
     var campaign: String?
     var consentPurpose: String?
-    var lists: [String: DoNotContactList] = [:]
+    var lists: ListScope?
+    var duplicates = Duplicates.allowed
     var filter: CELExpression?
     var rules: [CampaignRuleSet.Compiled] = []
 
@@ -120,6 +121,7 @@ package struct Gate: Sendable {
         for case let block? in candidate.addresses.map({ blocks[$0] }) where !block.lacksConsent {
             if case .skip = block { return block }
         }
+        if let block = blocks[Candidate.blockKey(of: candidate.contact)] { return block }
         for case let block? in candidate.allAddresses.map({ blocks[$0] }) {
             if case .wait(_, .possibleOptOut, _) = block { return block }
         }

@@ -116,7 +116,8 @@ package struct AttemptLedger: Sendable {
         let verdict = try await gate.decide([candidate], wanted: 1, except: attempt.id, stores)[0]
         guard case .attempt(let address) = verdict else { return verdict }
         return try await services.database.transaction { transaction in
-            for identifier in gate.limits?.perPersonPerWeek == nil ? [address] : candidate.identifiers {
+            let countsPeople = gate.limits?.perPersonPerWeek != nil || gate.duplicates != .allowed
+            for identifier in countsPeople ? candidate.identifiers : [address] {
                 try await transaction.lock("attempts/\(identifier)")
             }
             let blocks = try await gate.blocks(of: [candidate], except: attempt.id, services, in: transaction)
@@ -193,6 +194,7 @@ package struct AttemptLedger: Sendable {
                 try await services.jobs.schedule(UnansweredAttempts.jobName, key: id, at: now, in: transaction)
             }
             guard let plan else { return }
+            if result == .machine { try await countAsPersonIfDue(id, of: plan, in: transaction) }
             var candidate = try await ContactQueue(campaign: plan.id).subject(of: attempt, plan, in: transaction)
             candidate.lastResult = result.rawValue
             candidate.lastCode = attempt.wrapUpCode

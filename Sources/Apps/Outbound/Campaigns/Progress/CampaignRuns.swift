@@ -33,7 +33,11 @@ package struct CampaignRuns: Sendable {
     }
 
     func start(_ id: String, in transaction: Transaction) async throws {
-        try await transaction.query("INSERT INTO campaign_cursors VALUES (\(id), 0) ON CONFLICT DO NOTHING")
+        try await transaction.query(
+            """
+            INSERT INTO campaign_cursors (campaign, position, round_began) VALUES (\(id), 0, \(services.now))
+            ON CONFLICT DO NOTHING
+            """)
         try await transaction.query(
             """
             INSERT INTO campaign_runs VALUES (\(id))

@@ -84,7 +84,12 @@ struct ContactQueue {
             """, timeout: ContactStore.bulkTime)
     }
 
-    func recycle(_ scope: Scope, in transaction: Transaction) async throws {
+    func recycle(_ scope: Scope, now: Date, in transaction: Transaction) async throws {
+        if scope == .all {
+            try await transaction.query(
+                "UPDATE campaign_cursors SET round_began = \(now) WHERE campaign = \(campaign)",
+                timeout: ContactStore.bulkTime)
+        }
         let condition: SQL =
             switch scope {
             case .skipped: "state = 'skipped'"

@@ -17,10 +17,12 @@ struct CampaignDialogue {
     func screen(in session: isolated CallSession) async throws -> CallState.CallerTask? {
         guard let call = session.stored.campaign, session.state.conversation == nil else { return nil }
         var isMachine = call.progress.isMachine ?? false
+        var silence: TimeInterval = 0
         if call.progress.isMachine == nil, call.onMachine != nil {
             // Silence and doubt count as a person.
             let heard = try await session.detector.listen(at: "answer", to: line, seconds: 8, in: session)
             isMachine = heard.first == "MACHINE" && heard.last?.hasPrefix("INITIALSILENCE") == false
+            silence = MachineDetector.silence(before: heard)
         }
         session.stored.campaign?.progress.isMachine = isMachine
         let treatment = isMachine ? call.onMachine ?? .hangUp : call.onPerson
@@ -39,7 +41,7 @@ struct CampaignDialogue {
         case .agent:
             request.priority = Self.priority
             request.excludedAgents = call.agentsWithoutPhone.filter { !session.exchange.hasPhone($0) }
-            session.stored.campaign?.progress.waitingSince = call.progress.waitingSince ?? session.now
+            session.stored.campaign?.progress.waitingSince = call.progress.waitingSince ?? session.now - silence
         }
         request.direction = "outbound"
         request.automated = true

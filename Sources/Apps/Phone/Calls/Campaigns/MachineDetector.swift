@@ -1,10 +1,19 @@
 import Asterisk
 import CallControl
+import Foundation
 
 /// Lets Asterisk's dial plan listen to the customer's channel, to tell a machine from a person.
 final class MachineDetector {
     private(set) var isListening = false
     private var heard: [String] = []
+
+    /// Returns the seconds for which the line was silent before a verdict: since the greeting, or without one since the
+    /// answer. Asterisk gives them in milliseconds, as in `HUMAN-700-700` and `INITIALSILENCE-2000-2000`.
+    static func silence(before verdict: [String]) -> TimeInterval {
+        let cause = verdict.last?.split(separator: "-") ?? []
+        guard cause.count == 3, ["HUMAN", "INITIALSILENCE"].contains(cause[0]) else { return 0 }
+        return (Double(cause[1]) ?? 0) / 1_000
+    }
 
     func didReturn(with arguments: [String], in session: isolated CallSession) {
         isListening = false
