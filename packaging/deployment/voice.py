@@ -35,9 +35,9 @@ class Asterisk(Service):
         super().__init__("tandem-asterisk", ASTERISK / "bin/asterisk")
 
     def settings(self) -> str:
-        """Leaves out the files that Asterisk reloads, and the port that tandem-apps picks anew at each start."""
+        """Leaves out the files that Asterisk reloads."""
         files = [file for file in sorted(FOLDER.glob("etc/*.conf")) if not re.match(r"tandem-|acl\.", file.name)]
-        return re.sub(r"(?s)(\[tls-return\].*?bind=\S+:)\d+", r"\1", "".join(file.read_text() for file in files))
+        return "".join(file.read_text() for file in files)
 
     def is_current(self) -> bool:
         return not NEXT_ASTERISK.exists() and super().is_current()

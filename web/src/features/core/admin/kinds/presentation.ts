@@ -38,7 +38,7 @@ const rareByKind: Record<string, string> = {
   treatments: "order acknowledgement messageFormat table",
   trunks:
     "proxy authUsername callsPerSecond codecs keys acceptsTransfers numberFormat " +
-    "fromUser fromDomain identityHeader sessionTimers marksPhoneNumbers verifiesReturnPath rescuesCalls",
+    "fromUser fromDomain identityHeader sessionTimers marksPhoneNumbers rescuesCalls",
   "twilio-numbers": "messagingServiceSid",
   utilization: "mode capacity labels",
   "voice-queues": "intervalSeconds offerFromSeconds transcriptionProvider secureFlows",

@@ -28,7 +28,11 @@ const deskPhones: Design = {
     transportColumn,
     stateColumn(snapshot),
   ],
-  hints: { transport: { labels: transportLabels }, password: { description: t("passwordHint") } },
+  hints: {
+    transport: { labels: transportLabels },
+    srtp: { when: ["transport", "tls"] },
+    password: { description: t("passwordHint") },
+  },
   sections: [
     {
       title: t("phone"),

@@ -49,7 +49,7 @@ export const t = defineTexts({
   "dial.user": "{number} rings {user}.",
   "dial.outside": "{number} is in the number plan {plan}. The call leaves through {trunks}.",
   "dial.emergency": "{reason} The call leaves through {trunks}.",
-  "dial.emergencyNoTrunk": "{reason} All its trunks are disabled, so the call fails.",
+  "dial.emergencyNoTrunk": "{reason} No trunk is enabled, so the call fails.",
   "dial.noTrunk": "{number} is in the number plan {plan}, but all trunks of its route are disabled.",
   thenSeparator: ", then ",
 

@@ -35,7 +35,7 @@ export const trunks: Design = {
   Preface: TrunkPreface,
   hints: {
     ...Object.fromEntries(choices.map((name) => [name, { labels }])),
-    verifiesReturnPath: { when: ["transport", "tls"] },
+    srtp: { when: ["transport", "tls"] },
     transport: { labels: transportLabels },
     authentication: { labels: { digest: t("authentication.digest"), address: t("authentication.address") } },
     password: { description: t("trunkPasswordHint") },
@@ -51,7 +51,17 @@ export const trunks: Design = {
     },
     {
       title: t("security"),
-      fields: ["transport", "srtp", "username", "password", "authUsername", "registers", "authentication", "addresses"],
+      fields: [
+        "transport",
+        "srtp",
+        "isPrivate",
+        "username",
+        "password",
+        "authUsername",
+        "registers",
+        "authentication",
+        "addresses",
+      ],
     },
     {
       title: t("trunkCalls"),
@@ -64,15 +74,7 @@ export const trunks: Design = {
     {
       title: trunkText("signalling"),
       description: trunkText("signallingAbout"),
-      fields: [
-        "fromUser",
-        "fromDomain",
-        "identityHeader",
-        "sessionTimers",
-        "marksPhoneNumbers",
-        "verifiesReturnPath",
-        "rescuesCalls",
-      ],
+      fields: ["fromUser", "fromDomain", "identityHeader", "sessionTimers", "marksPhoneNumbers", "rescuesCalls"],
     },
   ],
 };
