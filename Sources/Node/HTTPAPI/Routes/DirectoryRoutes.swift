@@ -58,9 +58,13 @@ enum DirectoryRoutes {
         let agents = centre.agents.filter { id, agent in
             id != view.owner && id != principal.agent && matches(id.key, agent.document.name, agent.document.division)
         }
-        let queueItems = try await read(byName(queues, name: \.name, key: \.key).prefix(limit)) {
-            id, queue -> JSONValue in
-            ["id": .text(id.key), "name": .text(queue.name), "waiting": try await waiting(in: id, services)]
+        let listed = byName(queues, name: \.name, key: \.key).prefix(limit)
+        let staffing = try await staffing(of: listed.map(\.0), except: view.owner, centre, services)
+        let queueItems = try await read(listed) { id, queue -> JSONValue in
+            .fields([
+                "id": .text(id.key), "name": .text(queue.name), "waiting": try await waiting(in: id, services),
+                "agentsOnQueue": staffing[id].map { .integer(Int64($0)) },
+            ])
         }
         var candidates = byName(agents, name: \.name, key: \.key)
         if candidates.count > candidateLimit {
@@ -84,6 +88,28 @@ enum DirectoryRoutes {
                 "queues": .list(queueItems), "agents": .list(Array(ranked.prefix(limit))),
                 "more": .flag(max(queues.count, agents.count) > limit),
             ])
+    }
+
+    /// Counts the members of each queue who take offers. Leaves out the largest queues if the members are too many.
+    private static func staffing(
+        of queues: [QueueID], except owner: AgentID?, _ centre: CentreState, _ services: APIServices
+    ) async throws -> [QueueID: Int] {
+        let rosters = queues.map { queue in
+            (queue: queue, members: (centre.members[queue]?.document ?? []).map(\.agent).filter { $0 != owner })
+        }
+        var agents: Set<AgentID> = []
+        var counted: [QueueID: [AgentID]] = [:]
+        for (queue, members) in rosters.sorted(by: { $0.members.count < $1.members.count }) {
+            guard agents.count + members.count(where: { !agents.contains($0) }) <= candidateLimit else { continue }
+            agents.formUnion(members)
+            counted[queue] = members
+        }
+        let order = agents.sorted()
+        let takesOffers = try await read(order.map { ($0, ()) }) { id, _ -> JSONValue in
+            .flag(try await services.live(id).map { $0.onQueue && !$0.notResponding } ?? false)
+        }
+        let present = Set(zip(order, takesOffers).filter { $0.1 == true }.map(\.0))
+        return counted.mapValues { $0.count(where: present.contains) }
     }
 
     static func summary(

@@ -25,7 +25,15 @@ extension Schema {
             .required(
                 "queues",
                 .list(
-                    .object("TransferQueue", [.required("id", .identifier), .required("name", anyText), waitingNow])),
+                    .object(
+                        "TransferQueue",
+                        [
+                            .required("id", .identifier), .required("name", anyText), waitingNow,
+                            .optional(
+                                "agentsOnQueue", .count,
+                                "Its members who take offers, without the owner. Absent if the queues have too many members to count."
+                            ),
+                        ])),
                 "The queues that take the conversation's media type, by name."),
             .required(
                 "agents",
