@@ -80,4 +80,6 @@ public enum ConversationEvent: WireValue, Equatable {  // wire: since=23
     case taskAdded(ConversationID)  // wire: tag=48 since=25
     case labelSet(String)  // wire: tag=49 since=25
     case agentsExcluded([AgentID])  // wire: tag=50 since=25 0.limit=NewConversation.allExcludedLimit
+    /// This queue counts the conversation as answered at the next reply. Nil once no queue waits for one.
+    case replyAwaited(by: QueueID?)  // wire: tag=51 since=26
 }

@@ -286,6 +286,7 @@ package struct ConversationTurn {
 
     mutating func close(as reason: EndReason) {
         if let snooze = state.work?.snooze { publishEnd(of: snooze, cause: "ended") }
+        settleReply(isReplied: false)
         log(.ended(reason))
         notice("conversation.ended", [.init("endReason", .text(reason.description))])
         if let next = state.next { reopen(with: next) }

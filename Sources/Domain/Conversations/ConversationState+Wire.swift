@@ -2,7 +2,7 @@ public import Primitives
 
 extension ConversationState {
     /// The newest version of the state's encoding.
-    static let stateVersion: UInt8 = 1
+    static let stateVersion: UInt8 = 2
 
     /// Flags for the optional parts, which are encoded in this order.
     private struct Parts: OptionSet {
@@ -32,10 +32,10 @@ extension ConversationState {
     }
 
     /// Version 1 omits absent parts. Times are offsets from the creation, and a segment's times are offsets from its
-    /// offer.
+    /// offer. Version 2 (format 26) ends with the queue that awaits a reply, and is used while there is one.
     public func encodeState(into writer: inout ByteWriter) {
         let parts = parts
-        writer.write(Self.stateVersion)
+        writer.write(queueAwaitingReply == nil ? 1 : Self.stateVersion)
         writer.write(parts.rawValue)
         if let work { writer.write(work) }
         writer.write(created)
@@ -60,10 +60,14 @@ extension ConversationState {
         if !participants.isEmpty { writer.write(participants) }
         writer.writeCount(segments.count)
         for segment in segments { segment.encodeState(into: &writer, since: created, in: currentQueue) }
+        if let queueAwaitingReply {
+            writer.require(.v26)
+            writer.write(queueAwaitingReply)
+        }
     }
 
     public init(key: String, decodingState reader: inout ByteReader) throws(WireError) {
-        try reader.readStateVersion(of: Self.kind, newest: Self.stateVersion)
+        let version = try reader.readStateVersion(of: Self.kind, newest: Self.stateVersion)
         self.init(key: key)
         let parts = Parts(rawValue: try reader.read(UInt8.self))
         guard parts.contains(.pending) || !parts.contains(.destination) else {
@@ -96,6 +100,7 @@ extension ConversationState {
         for _ in 0..<(try reader.readCount(each: 5, limit: Self.segmentLimit)) {
             segments.append(try Segment(decodingState: &reader, of: id, since: created, in: currentQueue))
         }
+        if version >= 2 { queueAwaitingReply = try reader.read(QueueID.self) }
     }
 }
 

@@ -63,6 +63,8 @@ public struct ConversationState: Entity, Equatable {
     var reasons: [Attribute] = []
     /// Nil before the first message, and after erasure.
     public internal(set) var transcript: Transcript?
+    /// The queue whose entry the next reply answers.
+    var queueAwaitingReply: QueueID?
     var pending: Pending?
     var requestedEnd: EndReason?
     /// The request that reopens the conversation, if the customer wrote after its end was requested.
@@ -106,6 +108,7 @@ public struct ConversationState: Entity, Equatable {
         case .reasonGiven(let reason): reasons.append(reason)
         case .transcriptBegun(let key): transcript = Transcript(key: key)
         case .posted(let time): transcript?.note(at: time)
+        case .replyAwaited(let queue): queueAwaitingReply = queue
         case .redacted(let step): transcript?.apply(step)
         case .deliveryPending(let number): transcript?.deliveries.track(number)
         case .deliveryReported(let report): transcript?.deliveries.record(report)

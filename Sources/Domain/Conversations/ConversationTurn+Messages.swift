@@ -27,7 +27,10 @@ extension ConversationTurn {
             return .notWritten
         }
         if let agent = content.sender.agent, !state.hasCustomer(agent) { return .notOwner }
-        if state.transcript == nil { log(.transcriptBegun(key: context.sealer.newKey())) }
+        if state.transcript == nil {
+            log(.transcriptBegun(key: context.sealer.newKey()))
+            awaitReplyToLiveTicket()
+        }
         guard let transcript = state.transcript else { return .unknown }
         let message = PostedMessage(transcript.count &+ 1, at: transcript.next(at: context.now), content)
         log(.posted(at: message.time))
@@ -38,7 +41,9 @@ extension ConversationTurn {
         notice(
             "conversation.messagePosted",
             [.init("number", .number(Double(message.number))), .init("from", .text(content.sender.name))]
-                + (content.sender.agent.map { [.init("agent", .text($0.key))] } ?? []))
+                + (content.sender.agent.map { [.init("agent", .text($0.key))] } ?? [])
+                + (content.isForward ? [.init("forward", .flag(true))] : []))
+        if content.sender.agent != nil, !content.isForward { settleReply(isReplied: true) }
         if content.sender == .customer, context.planted != .snoozeIgnoresReply { wake(.reply) }
         return .posted(message.number, at: message.time)
     }

@@ -32,6 +32,7 @@ extension ConversationTurn {
         guard let work = state.work else { return }
         let destination = state.pending?.destination
         let isFirst = state.ticketNumber == 0
+        let isForColleague = state.pending?.kind == .transfer && work.routing.targets.direct != nil
         log(.ticketIssued(state.lastTicket + 1, destination?.queue ?? work.queue))
         var routing = work.routing
         // A ticket that is passed on after closing time, or because of it, must not overflow for the same closing
@@ -40,14 +41,15 @@ extension ConversationTurn {
             routing.closing = nil
         }
         let keepsAge = isFirst ? work.callback?.due != nil : destination?.keepsAge ?? true
-        sendToQueue(
-            .enqueue(
-                Enqueue(
-                    ticket: state.ticket, media: work.media, label: work.label, routing: routing,
-                    waitingSince: keepsAge ? state.waitingSince : nil,
-                    exclusions: state.exclusions(at: context.now),
-                    assignment: assignment ?? (isFirst ? work.outboundBy.map { Assignment($0, .own) } : nil),
-                    number: state.isToBeCalled ? work.callback?.number : nil)))
+        var entry = Enqueue(
+            ticket: state.ticket, media: work.media, label: work.label, routing: routing,
+            waitingSince: keepsAge ? state.waitingSince : nil,
+            exclusions: state.exclusions(at: context.now),
+            assignment: assignment ?? (isFirst ? work.outboundBy.map { Assignment($0, .own) } : nil),
+            number: state.isToBeCalled ? work.callback?.number : nil)
+        entry.isPassedOn = isForColleague && entry.isOffered && context.format >= .v26
+        if entry.isOffered { entry.awaitsReply = beginEntry() }
+        sendToQueue(.enqueue(entry))
         notice("conversation.waiting", [.init("ticket", .number(Double(state.lastTicket)))] + state.noticeFields)
     }
 }

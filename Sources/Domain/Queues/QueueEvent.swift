@@ -55,6 +55,10 @@ public enum QueueEvent: WireValue, Equatable {  // wire: since=23
     /// Replaces the score table of predictive routing.
     indirect case scoresPublished(ScoreTable)  // wire: tag=25 since=25
     case scoresRemoved  // wire: tag=26 since=25
+    /// From now on, only a reply answers the ticket. Takes back its answer if an agent has accepted it.
+    case replyAwaited(Ticket)  // wire: tag=27 since=26
+    /// Ends the wait of a conversation's ``AwaitedReply``.
+    case replySettled(ConversationID, isReplied: Bool)  // wire: tag=28 since=26
 
     /// The reason for closing a ticket, as far as the statistics distinguish it.
     public enum Closing: UInt8, Sendable, WireValue {  // wire: since=23

@@ -15,14 +15,14 @@ extension QueueState {
             guard let queued = tickets[ticket], queued.isCounted else { return }
             let (wait, isInTime) = answer(queued, at: time)
             if let estimate = queued.waitEstimate { figures.ended(estimate, queued.media, after: wait) }
-            count(queued, at: time) { counts in
-                counts.answered += 1
-                counts.answeredInTime += isInTime ? 1 : 0
-                counts.waited = counts.waited + wait
-                counts.longestWait = max(counts.longestWait, wait)
-            }
+            if !queued.awaitsReply { count(queued, at: time) { $0.answer(after: wait, isInTime: isInTime) } }
+        case .replyAwaited(let ticket):
+            guard let queued = tickets[ticket], case .connected(_, let since) = queued.state else { return }
+            uncountAnswer(queued, since)
+        case .replySettled(let conversation, let isReplied):
+            if let awaited = awaitedReplies[conversation] { endWait(of: awaited, isReplied: isReplied, at: time) }
         case .returned(let ticket, let outcome, _):
-            guard let queued = tickets[ticket], queued.isCounted else { return }
+            guard let queued = tickets[ticket], queued.isCounted || queued.isPassedOn else { return }
             if case .connected(_, let since) = queued.state { return uncountAnswer(queued, since) }
             count(queued, at: time) { counts in
                 counts.unanswered += outcome == .unanswered ? 1 : 0
@@ -36,7 +36,9 @@ extension QueueState {
         case .flowedOut(let ticket):
             if let queued = tickets[ticket] { count(queued, at: time) { $0.flowOuts += 1 } }
         case .closed(let ticket, let closing):
-            guard let queued = tickets[ticket], queued.isCounted else { return }
+            guard let queued = tickets[ticket], queued.isCounted || queued.isPassedOn && queued.isConnected else {
+                return
+            }
             closed(queued, closing, at: time)
         case .handled(let work): figures.handled(work, at: time)
         case .coded(let work, let before): figures.coded(work, insteadOf: before, at: time)
@@ -64,8 +66,17 @@ extension QueueState {
         return (wait, settings.answerTime(of: queued.rankedMedia).map { wait <= $0 } ?? false)
     }
 
-    /// Takes back an answer: the agent accepted, but the customer was never connected.
+    private mutating func endWait(of awaited: AwaitedReply, isReplied: Bool, at time: Instant) {
+        let wait = time - awaited.entered
+        let isInTime = settings.answerTime(of: awaited.media).map { wait <= $0 } ?? false
+        figures.count(awaited.media, awaited.skills, at: time) { counts in
+            if isReplied { counts.answer(after: wait, isInTime: isInTime) } else { counts.otherExits += 1 }
+        }
+    }
+
+    /// Takes back the answer that was counted when an agent accepted, if there was one.
     private mutating func uncountAnswer(_ queued: QueuedTicket, _ since: Instant) {
+        guard queued.isCounted, !queued.awaitsReply else { return }
         let (wait, isInTime) = answer(queued, at: since)
         count(queued, at: since) { counts in
             counts.answered -= min(counts.answered, 1)
@@ -94,5 +105,14 @@ extension QueueState {
 
 extension QueuedTicket {
     /// Whether the ticket represents a new contact that waits, or waited, in the waiting list.
-    var isCounted: Bool { role == .owner && assignment == nil && !isFollowUp }
+    var isCounted: Bool { role == .owner && assignment == nil && !isFollowUp && !isPassedOn }
+}
+
+extension ContactCounts {
+    fileprivate mutating func answer(after wait: TimeSpan, isInTime: Bool) {
+        answered += 1
+        answeredInTime += isInTime ? 1 : 0
+        waited = waited + wait
+        longestWait = max(longestWait, wait)
+    }
 }

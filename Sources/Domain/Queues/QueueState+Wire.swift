@@ -2,7 +2,7 @@ public import Primitives
 
 extension QueueState {
     /// The newest version of the state's encoding.
-    static let stateVersion: UInt8 = 2
+    static let stateVersion: UInt8 = 3
     /// The number of tickets in one piece of a large state. Changing it alters the hashes that replicas compare, and so
     /// needs a new format.
     private static let pieceSize = 1_024
@@ -11,6 +11,7 @@ extension QueueState {
     /// `firstSince`, the statistics and the number claims. Ranks are derived from the settings, and the waiting list
     /// and timers from the tickets, so none of them is written.
     /// Version 2 (format 25) ends with the score table, and is used while there is one.
+    /// Version 3 (format 26) ends with any score table and the awaited replies, and is used while a reply is awaited.
     public func encodeState(into writer: inout ByteWriter) {
         encodeHead(into: &writer)
         for queued in tickets.values { queued.encodeState(into: &writer) }
@@ -42,7 +43,7 @@ extension QueueState {
     }
 
     private func encodeHead(into writer: inout ByteWriter) {
-        writer.write(scores == nil ? 1 : Self.stateVersion)
+        writer.write(hasAwaitedReplies ? Self.stateVersion : scores == nil ? 1 : 2)
         writer.write(settings)
         writer.writeVariable(lastSequence)
         writer.writeCount(tickets.count)
@@ -54,10 +55,12 @@ extension QueueState {
         writer.write(firstSince)
         writer.write(figures)
         writer.write(numbers)
+        if hasAwaitedReplies { writer.write(scores != nil) }
         if let scores {
             writer.write(scores.value.table)
             writer.write(scores.value.publishedAt)
         }
+        if hasAwaitedReplies { writer.write(awaitedReplies.values.sorted { $0.ticket < $1.ticket }) }
     }
 
     public init(key: String, decodingState reader: inout ByteReader) throws(WireError) {
@@ -71,17 +74,41 @@ extension QueueState {
             tickets.set(try QueuedTicket(decodingState: &reader, queue: QueueID(key), settings, roster))
         }
         let reranking = try reader.readFlag() ? try Reranking(decodingState: &reader, of: tickets) : nil
+        let firstSince = try reader.readInstant()
+        let figures = try reader.read(QueueFigures.self)
+        let numbers = try reader.read(NumberClaims.self)
+        let hasScores = version >= 3 ? try reader.readFlag() : version == 2
+        let scores = hasScores ? PublishedScores(try reader.read(), at: try reader.readInstant()) : nil
+        var awaitedReplies: [AwaitedReply] = []
+        for _ in 0..<(version >= 3 ? try reader.readCount(each: AwaitedReply.minimumEncodedSize) : 0) {
+            awaitedReplies.append(try reader.read())
+        }
         self.init(
-            key: key, settings: settings, tickets: tickets, lastSequence: lastSequence,
-            firstSince: try reader.readInstant(), figures: try reader.read(), numbers: try reader.read(),
-            reranking: reranking,
-            scores: version >= 2 ? PublishedScores(try reader.read(), at: try reader.readInstant()) : nil)
+            key: key, settings: settings, tickets: tickets, lastSequence: lastSequence, firstSince: firstSince,
+            figures: figures, numbers: numbers, reranking: reranking, scores: scores, awaitedReplies: awaitedReplies)
     }
 }
 
 extension QueuedTicket {
     /// The fewest bytes that a ticket takes. The decoder uses it to bound the number of tickets.
     fileprivate static let minimumEncodedSize = 20
+
+    private struct Flags: OptionSet {
+        let rawValue: UInt8
+
+        static let isFront = Flags(rawValue: 1 << 0)
+        static let awaitsReply = Flags(rawValue: 1 << 1)
+        static let isPassedOn = Flags(rawValue: 1 << 2)
+        static let all: Flags = [.isFront, .awaitsReply, .isPassedOn]
+    }
+
+    private var flags: Flags {
+        var flags: Flags = []
+        if isFront { flags.insert(.isFront) }
+        if awaitsReply { flags.insert(.awaitsReply) }
+        if isPassedOn { flags.insert(.isPassedOn) }
+        return flags
+    }
 
     /// Times are written as offsets from `waitingSince`.
     fileprivate func encodeState(into writer: inout ByteWriter) {
@@ -105,7 +132,8 @@ extension QueuedTicket {
         writer.write(exclusions)
         writer.writeCount(finished.count)
         for attempt in finished { attempt.encodeState(into: &writer, since: waitingSince) }
-        writer.write(isFront)
+        if awaitsReply || isPassedOn { writer.require(.v26) }
+        writer.write(flags.rawValue)
         writer.write(entered)
         writer.write(asOf)
         writer.write(progress)
@@ -151,7 +179,11 @@ extension QueuedTicket {
         for _ in 0..<(try reader.readCount(each: 5, limit: Self.finishedLimit)) {
             finished.append(try FinishedAttempt(decodingState: &reader, since: start))
         }
-        isFront = try reader.readFlag()
+        let flags = Flags(rawValue: try reader.read(UInt8.self))
+        guard Flags.all.contains(flags) else { throw .unknownTag("set of flags of a ticket", Int(flags.rawValue)) }
+        isFront = flags.contains(.isFront)
+        awaitsReply = flags.contains(.awaitsReply)
+        isPassedOn = flags.contains(.isPassedOn)
         entered = try reader.readInstant()
         asOf = try reader.readInstant()
         progress = try reader.read()

@@ -48,6 +48,9 @@ public struct QueueState: Entity, Equatable {
     private(set) var reranking: Shared<Reranking>?
     /// Nil unless the queue routes predictively.
     private(set) var scores: Shared<PublishedScores>?
+    /// At most one for each open conversation that an agent has accepted.
+    private(set) var awaitedReplies: [ConversationID: AwaitedReply] = [:]
+    package var hasAwaitedReplies: Bool { !awaitedReplies.isEmpty }
     package var scoreTable: ScoreTable? { scores?.value.table }
 
     public init(key: String) { id = QueueID(key) }
@@ -57,8 +60,9 @@ public struct QueueState: Entity, Equatable {
     init(
         key: String, settings: QueueSettings, tickets: TicketTable, lastSequence: UInt64,
         firstSince: Instant, figures: QueueFigures, numbers: NumberClaims, reranking: Reranking?,
-        scores: PublishedScores?
+        scores: PublishedScores?, awaitedReplies: [AwaitedReply]
     ) {
+        for awaited in awaitedReplies { self.awaitedReplies[awaited.ticket.conversation] = awaited }
         self.scores = scores.map { Shared($0) }
         self.reranking = reranking.map { Shared($0) }
         _figures = Boxed(wrappedValue: figures)
@@ -121,6 +125,7 @@ public struct QueueState: Entity, Equatable {
     public mutating func apply(_ event: QueueEvent, at time: Instant) {
         count(event, at: time)
         follow(event, at: time)
+        followReplies(event)
         let now = line.all.first?.value
         if now != first {
             first = now
@@ -174,7 +179,7 @@ public struct QueueState: Entity, Equatable {
             guard case .conditionalGroups(let rules) = settings.routing.method else { return }
             let (settings, roster) = (settings, roster)
             change(ticket) { $0.ask(rules, holds: holds, settings, roster) }
-        case .handled, .coded, .counted, .skillsRemoved, .turnedAway: break
+        case .handled, .coded, .counted, .skillsRemoved, .turnedAway, .replyAwaited, .replySettled: break
         case .estimated(let ticket, let wait): change(ticket) { $0.waitEstimate = wait }
         case .told(let ticket, let shares):
             guard let queued = tickets[ticket], let position = position(of: ticket) else { return }
@@ -234,6 +239,26 @@ public struct QueueState: Entity, Equatable {
             timers.clear(queued.key)
             if !isHere(ticket.conversation) { numbers.release(ticket.conversation) }
         }
+    }
+
+    private mutating func followReplies(_ event: QueueEvent) {
+        switch event {
+        case .replyAwaited(let ticket):
+            change(ticket) { $0.awaitsReply = true }
+            awaitReplyIfAccepted(ticket)
+        case .connected(let ticket): awaitReplyIfAccepted(ticket)
+        case .returned(let ticket, _, _):
+            if awaitedReplies[ticket.conversation]?.ticket == ticket { awaitedReplies[ticket.conversation] = nil }
+        case .replySettled(let conversation, _):
+            guard let awaited = awaitedReplies.removeValue(forKey: conversation) else { return }
+            change(awaited.ticket) { $0.awaitsReply = false }
+        default: break
+        }
+    }
+
+    private mutating func awaitReplyIfAccepted(_ ticket: Ticket) {
+        guard let queued = tickets[ticket], queued.awaitsReply, queued.isConnected else { return }
+        awaitedReplies[ticket.conversation] = AwaitedReply(queued)
     }
 
     private mutating func follow(_ status: LineStatus, at time: Instant) {

@@ -27,6 +27,7 @@ extension QueueTurn {
         publish(
             "queue.connected", ticket, agent: attempt.agent, attempt: attempt.number, approach: attempt.approach,
             Self.fields(of: attempt))
+        publishAwaitedReply(to: ticket)
     }
 
     /// Gives a ticket to a chosen agent. An earlier assignment or connection wins; an ordinary offer is withdrawn.

@@ -27,7 +27,9 @@ extension QueueTurn {
     mutating func publishRouting(_ name: String, _ ticket: Ticket) {
         guard context.publishesEvents, let queued = state.tickets[ticket] else { return }
         var fields = Self.fields(queued.rankedMedia, queued.routing.skills.map(\.skill))
-        if !queued.isCounted {
+        if queued.isPassedOn {
+            fields.append(.init("role", .text("transfer")))
+        } else if !queued.isCounted {
             let direct = queued.isFollowUp ? "followUp" : ticket.conversation.isTypedWorkItem ? "pulled" : "outbound"
             fields.append(.init("role", .text(queued.role == .owner ? direct : queued.role.rawValue)))
         }

@@ -21,14 +21,16 @@ extension QueueTurn {
         if !removed.isEmpty { log(.skillsRemoved(removed.sorted(), queued.rankedMedia)) }
     }
 
-    /// Counts a completed consult transfer as offered and answered, for the queue and for the agent.
+    /// Counts a completed consult transfer as offered and answered for the agent. For the queue it is an entry only if
+    /// the queue was consulted, and not a chosen colleague.
     mutating func countHandOver(_ ticket: Ticket) {
         guard let queued = state.tickets[ticket], case .connected(let attempt, let since) = queued.state,
             attempt.approach != .own
         else { return }
         let target = state.settings.answerTime(of: queued.rankedMedia)
-        log(.counted(ticket, ContactCounts(answeredAfter: since - queued.entered, target: target)))
-        publish("queue.handedOver", ticket, agent: attempt.agent)
+        let isDirect = queued.assignment != nil
+        if !isDirect { log(.counted(ticket, ContactCounts(answeredAfter: since - queued.entered, target: target))) }
+        publish("queue.handedOver", ticket, agent: attempt.agent, isDirect ? [.init("direct", .flag(true))] : [])
         send(to: attempt.agent, .tookOver(state.id, queued.media, alerted: since - attempt.offered))
     }
 

@@ -77,6 +77,8 @@ struct QueueTurn {
             return .wait(expectedWait(media, skills), state.figures.calibrations[media])
         case .figures: return .figures(state.figures, waiting: UInt32(clamping: state.waitingCount))
         case .handedOver(let ticket): countHandOver(ticket)
+        case .awaitReply(let ticket): awaitReply(to: ticket)
+        case .settleReply(let conversation, let isReplied): settleReply(in: conversation, isReplied: isReplied)
         case .turnedAway(let media, let line): log(.turnedAway(media, line: line))
         case .publishScores(let table): return publish(table)
         case .removeScores: removeScores()
@@ -106,6 +108,8 @@ struct QueueTurn {
             // its conversation already knows that it is over.
             if entry.role == .owner { close(old, lost: true, notifiesConversation: false) }
         }
+        // Only a forced recovery leaves the wait of an earlier entry open.
+        if entry.isOffered { settleReply(in: entry.ticket.conversation, isReplied: false) }
         let sequence = state.lastSequence + 1
         let waitingSince = entry.waitingSince ?? context.now
         log(.enqueued(entry, waitingSince: waitingSince, sequence: sequence))
@@ -360,6 +364,7 @@ struct QueueTurn {
                 if queued.isConnected { close(queued, lost: true) } else { returning.append(queued) }
             }
         }
+        settleReplies(lostOn: shard)
         // Close first, so that no closed ticket is offered. Then go by rank, so that no ticket is overtaken.
         for queued in returning.sorted(by: { $0.rank < $1.rank }) { putBack(queued.ticket, .withdrawn) }
     }

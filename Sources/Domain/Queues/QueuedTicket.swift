@@ -56,6 +56,10 @@ public struct QueuedTicket: Sendable, Equatable {
     public internal(set) var rank: Rank
     /// Whether the ticket was declined in a queue that returns such tickets to the front.
     var isFront = false
+    /// Whether an agent's reply answers it, and none has been sent.
+    var awaitsReply: Bool
+    /// See ``Enqueue/isPassedOn``.
+    var isPassedOn: Bool
     public internal(set) var exclusions: Exclusions
     public internal(set) var state: State = .waiting
     /// The wait estimate at arrival. Nil if the ticket did not wait or no estimate was possible.
@@ -97,6 +101,8 @@ public struct QueuedTicket: Sendable, Equatable {
         label = entry.label
         role = entry.role
         assignment = entry.assignment
+        awaitsReply = entry.awaitsReply
+        isPassedOn = entry.isPassedOn
         rank = Rank(entry.routing, entry.media, waitingSince: waitingSince, settings.rank, queue, sequence)
         requirement = Requirement(media: entry.media, label: entry.label, skills: [], openings: nil)
         if entry.isAhead(of: time, waitingSince) { state = .scheduled }
@@ -104,7 +110,10 @@ public struct QueuedTicket: Sendable, Equatable {
     }
 
     /// Turns the ticket into a callback, at the same rank.
-    mutating func callBack() { media = .callback }
+    mutating func callBack() {
+        media = .callback
+        awaitsReply = false
+    }
 
     /// Schedules a callback that reached no customer to wait again from `time`. If its owner made the call, it still
     /// targets that owner.
@@ -113,6 +122,7 @@ public struct QueuedTicket: Sendable, Equatable {
         finish(.completed, at: now)
         // The agent who began the call has had one attempt. From now on it is an ordinary callback.
         assignment = nil
+        isPassedOn = false
         state = .scheduled
         waitingSince = time
         isFront = false

@@ -124,6 +124,8 @@ extension GoldenBytes {
           31016c
         conversation event agentsExcluded
           32010178
+        conversation event replyAwaited
+          33010573616c6573
         conversation event followUpSet
           2e0103616e6e0000ceeeb540060001008761f2b5400600000000
         conversation event followUpSet (2)

@@ -72,6 +72,10 @@ extension GoldenBytes {
           000203616e6e0280897a010362656e028f0300
         queue event scoresRemoved
           1a
+        queue event replyAwaited
+          1b02633101
+        queue event replySettled
+          1c02633100
         queue event held (2)
           030263310103616e6e0300000001000000000000000000ceeeb540060000070101030000ceeeb5400600110112020901
           80ecb80b0100a00f00000000000000093d00000000000468656c70010000000000000003030180e1eb17010362656e07
@@ -201,6 +205,10 @@ extension GoldenBytes {
           656e28000105702d7a6f6500000106726566756e6400
         queue command workedOutbound
           280280d0a54c80d1ca0880e3be0a0107656e676c6973680104736f6c640263310103616e6e
+        queue command awaitReply
+          2902633101
+        queue command settleReply
+          2a02633101
         queue reply done
           00
         queue reply accepted

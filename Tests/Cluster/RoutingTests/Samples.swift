@@ -163,7 +163,8 @@ enum Samples {
     static let metrics = QueueMetrics(waiting: 3, serviceLevel: 0.5, expectedWait: [.chat: 12.5])
     static let wait = ExpectedWait(seconds: 60, low: 20, high: 110)
 
-    static let queueCommands = releasedQueueCommands + scoreCommands + [.workedOutbound(handled, ticket, ann)]
+    static let queueCommands =
+        releasedQueueCommands + scoreCommands + [.workedOutbound(handled, ticket, ann)] + replyCommands
     private static let releasedQueueCommands: [QueueCommand] = [
         .enqueue(enqueue), .enqueue(asked), .withdraw(ticket, .end), .withdraw(ticket, .move),
         .withdraw(ticket, .transfer), .withdraw(ticket, .callOff),
@@ -186,7 +187,7 @@ enum Samples {
         .followLines(LineStatuses(version: 9, lines: [LineStatus(id: "l", version: 7, isOpen: false, until: nil)])),
         .settings,
     ]
-    static let queueEvents = releasedQueueEvents + scoreEvents
+    static let queueEvents = releasedQueueEvents + scoreEvents + replyEvents
     private static let releasedQueueEvents: [QueueEvent] = [
         .configured(queueSettings), .enqueued(enqueue, waitingSince: time, sequence: 9),
         .held(
@@ -306,7 +307,7 @@ enum Samples {
     ]
     static let conversationEvents: [ConversationEvent] =
         releasedConversationEvents + channelEvents + [.shelved(sales), .subjectSet("s")] + linkEvents + privacyEvents
-        + choiceEvents
+        + choiceEvents + [.replyAwaited(by: QueueID("sales"))]
         + followUpEvents + redactionEvents
     private static let releasedConversationEvents: [ConversationEvent] = [
         .reopened(inThread), .followed(inThread), .restored([4]), .added(ConversationID("c2")),

@@ -107,11 +107,6 @@ extension ReferencePlayer {
 
     private mutating func handOver(_ agent: Int, _ work: Int) {
         agents[agent].works[work].role = .owner
-        let consult = agents[agent].works[work]
-        if let item = consult.item {
-            ledger.offered(item, rules(of: item), consult.media, at: now)
-            ledger.answered(item, rules(of: item), consult.media, after: consult.alerted, at: now)
-        }
         // Its handling begins, unless something keeps the agent from it.
         agents[agent].works[work].runsSince = nil
         startClock(agent, work)
@@ -156,7 +151,7 @@ extension ReferencePlayer {
             enter(item, queue)
         case .agent(let target):
             (items[item].direct, items[item].isPastDirect) = (target, false)
-            enter(item, items[item].queue)
+            enter(item, items[item].queue, isPassedOn: true)
         }
         return true
     }

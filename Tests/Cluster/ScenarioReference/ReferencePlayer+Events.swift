@@ -37,7 +37,7 @@ extension ReferencePlayer {
     }
 
     /// Into a queue, with the rank's beginning as it is.
-    mutating func enter(_ item: Int, _ queue: QueueID) {
+    mutating func enter(_ item: Int, _ queue: QueueID, isPassedOn: Bool = false) {
         if items[item].isPastDirect { items[item].direct = nil }
         // Who was kept for it was so for its turn there.
         for agent in agents.indices where agents[agent].reservedFor == item { agents[agent].reservedFor = nil }
@@ -48,7 +48,8 @@ extension ReferencePlayer {
         sequence += 1
         items[item].sequence = sequence
         items[item].isOffered = true
-        ledger.offered(item, rules(of: item), items[item].media, at: now)
+        items[item].isPassedOn = isPassedOn
+        if !isPassedOn { ledger.offered(item, rules(of: item), items[item].media, at: now) }
         standInLine(item)
     }
 
@@ -134,7 +135,9 @@ extension ReferencePlayer {
     mutating func abandon(_ item: Int) {
         withdraw(item)
         result.abandoned.append(.init(now, items[item].plan.id))
-        ledger.abandoned(rules(of: item), items[item].countedMedia, after: now - items[item].entered, at: now)
+        if !items[item].isPassedOn {
+            ledger.abandoned(rules(of: item), items[item].countedMedia, after: now - items[item].entered, at: now)
+        }
         end(item, .abandoned)
     }
 
@@ -190,7 +193,7 @@ extension ReferencePlayer {
             count > 0
         {
             if count < .max { answers.connectFailed[pair] = count - 1 }
-            ledger.neverJoined(after: now - items[item].entered)
+            if !items[item].isPassedOn { ledger.neverJoined(after: now - items[item].entered) }
             items[item].phase = .waiting
             items[item].excludedUntil[agents[agent].plan.id] = now + Self.exclusion
         } else {
@@ -201,12 +204,14 @@ extension ReferencePlayer {
     private mutating func accept(_ item: Int, _ offer: Work, _ agent: Int) {
         var work = offer
         (work.answersAt, work.ringsUntil) = (nil, nil)
-        (work.begun, work.alerted) = (now, now - offer.begun)
+        work.begun = now
         work.state = .connected
         guard work.role == .owner else { return begin(work, at: agent) }
         items[item].phase = .talking
         items[item].isFront = false
-        ledger.answered(item, rules(of: item), items[item].countedMedia, after: now - items[item].entered, at: now)
+        if !items[item].isPassedOn {
+            ledger.answered(item, rules(of: item), items[item].countedMedia, after: now - items[item].entered, at: now)
+        }
         let dial = items[item].plan.dial.dropFirst(items[item].dialled).first
         let isCalled = items[item].media == .callback && !items[item].hasBeenAnswered
         // Called in vain, it comes back to its owner, if that one called.
@@ -311,9 +316,15 @@ extension ReferencePlayer {
                 connected(item, agent)
             } else {
                 leave(agent, work)
-                ledger.notReached(
-                    item, rules(of: item), items[item].countedMedia, after: it.begun - items[item].entered, at: it.begun
-                )
+                if items[item].isPassedOn {
+                    items[item].isPassedOn = false
+                    ledger.offered(item, rules(of: item), items[item].countedMedia, at: now)
+                } else {
+                    ledger.notReached(
+                        item, rules(of: item), items[item].countedMedia, after: it.begun - items[item].entered,
+                        at: it.begun
+                    )
+                }
                 let callback = rules(of: item).callback
                 if items[item].dialled >= callback.attempts { return end(item, .exhausted) }
                 items[item].phase = .scheduled(now + callback.gap)

@@ -57,6 +57,8 @@ extension ReferencePlayer {
         var number: String?
         /// Its queue has counted it.
         var isOffered = false
+        /// Its agent has transferred it to a colleague, which its queue does not count.
+        var isPassedOn = false
 
         init(_ plan: Scenario.Interaction) {
             self.plan = plan
@@ -104,8 +106,6 @@ extension ReferencePlayer {
         var queue: QueueID?
         var busyUntil: Instant?
         var answersAt: Instant?
-        /// The queue answers for the agent.
-        var alerted = TimeSpan.zero
         var isAutomatic = false
         /// What was asked for when it was offered; later edits leave the offer alone.
         var asked: [SkillRequest] = []

@@ -69,6 +69,8 @@ public struct NewMessage: Encodable, Sendable {
     public var ticket: Int?
     /// Accepts the message also for a day after the conversation's end. Needs version floor 3.
     public var afterEnd: Bool?
+    /// Marks an agent's message to a third party, which does not count as a reply.
+    public var forward: Bool?
 
     public init(_ text: String, from: String? = nil, attachments: [Attachment] = []) {
         self.text = text

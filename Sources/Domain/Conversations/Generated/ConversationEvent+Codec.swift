@@ -178,6 +178,10 @@ extension ConversationEvent {
             writer.require(.v25)
             writer.write(50 as UInt8)
             writer.write(value0)
+        case .replyAwaited(let value0):
+            writer.require(.v26)
+            writer.write(51 as UInt8)
+            writer.write(value0)
         }
     }
 
@@ -243,6 +247,7 @@ extension ConversationEvent {
         case 48: self = .taskAdded(try reader.read())
         case 49: self = .labelSet(try reader.readString())
         case 50: self = .agentsExcluded(try reader.readList(limit: NewConversation.allExcludedLimit))
+        case 51: self = .replyAwaited(by: try reader.readOptional())
         case let tag: throw .unknownTag("conversation event", Int(tag))
         }
     }

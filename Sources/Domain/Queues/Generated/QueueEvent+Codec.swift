@@ -114,6 +114,15 @@ extension QueueEvent {
         case .scoresRemoved:
             writer.require(.v25)
             writer.write(26 as UInt8)
+        case .replyAwaited(let value0):
+            writer.require(.v26)
+            writer.write(27 as UInt8)
+            value0.encode(into: &writer)
+        case .replySettled(let value0, let value1):
+            writer.require(.v26)
+            writer.write(28 as UInt8)
+            value0.encode(into: &writer)
+            writer.write(value1)
         }
     }
 
@@ -159,6 +168,8 @@ extension QueueEvent {
         case 24: self = .lineChanged(try reader.read())
         case 25: self = .scoresPublished(try reader.read())
         case 26: self = .scoresRemoved
+        case 27: self = .replyAwaited(try reader.read())
+        case 28: self = .replySettled(try reader.read(), isReplied: try reader.readFlag())
         case let tag: throw .unknownTag("queue event", Int(tag))
         }
     }

@@ -43,6 +43,8 @@ public struct MessageContent: Sendable, Equatable, WireValue {  // wire: since=2
     public var quickReplies: [MessageButton] = []  // wire: since=24 limit=Self.quickReplyLimit
     public var cards: [MessageCard] = []  // wire: since=24 limit=Self.cardLimit
     public var choice: MessageChoice?  // wire: since=24
+    /// Whether it goes to somebody other than the customer, and so is no reply.
+    public var isForward = false  // wire: since=26
 
     public init(from sender: Sender, _ text: String, attachments: [Attachment] = []) {
         self.sender = sender

@@ -10,6 +10,7 @@ extension MessageContent {
         if !self.quickReplies.isEmpty { added.insert(0) }
         if !self.cards.isEmpty { added.insert(1) }
         if self.choice != nil { added.insert(2) }
+        if self.isForward != false { added.insert(3) }
         added.write(.beforeField, into: &writer)
         writer.write(self.text)
         writer.write(self.attachments)
@@ -25,6 +26,10 @@ extension MessageContent {
             writer.require(.v24)
             writer.write(self.choice)
         }
+        if added.contains(3) {
+            writer.require(.v26)
+            writer.write(self.isForward)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -35,6 +40,7 @@ extension MessageContent {
         self.quickReplies = added.take(0) ? try reader.readList(limit: Self.quickReplyLimit) : []
         self.cards = added.take(1) ? try reader.readList(limit: Self.cardLimit) : []
         self.choice = added.take(2) ? try reader.readOptional() : nil
+        self.isForward = added.take(3) ? try reader.readFlag() : false
         try added.finish("added field of message content")
     }
 }

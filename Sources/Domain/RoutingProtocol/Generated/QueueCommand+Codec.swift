@@ -31,6 +31,15 @@ extension QueueCommand {
             writer.require(.v24)
             writer.write(32 as UInt8)
             value0.encode(into: &writer)
+        case .awaitReply(let value0):
+            writer.require(.v26)
+            writer.write(41 as UInt8)
+            value0.encode(into: &writer)
+        case .settleReply(let value0, let value1):
+            writer.require(.v26)
+            writer.write(42 as UInt8)
+            value0.encode(into: &writer)
+            writer.write(value1)
         case .ringing(let value0, let value1, let value2):
             writer.write(3 as UInt8)
             value0.encode(into: &writer)
@@ -179,6 +188,8 @@ extension QueueCommand {
                 retryAt: try reader.readOptional())
         case 27: self = .coded(try reader.read(), insteadOf: try reader.readOptional())
         case 32: self = .handedOver(try reader.read())
+        case 41: self = .awaitReply(try reader.read())
+        case 42: self = .settleReply(try reader.read(), isReplied: try reader.readFlag())
         case 3: self = .ringing(try reader.read(), attempt: try reader.read(UInt32.self), try reader.read())
         case 4: self = .refused(try reader.read(), attempt: try reader.read(UInt32.self), try reader.read())
         case 5:
@@ -239,6 +250,10 @@ extension Enqueue {
     public func encode(into writer: inout ByteWriter) {
         self.ticket.encode(into: &writer)
         self.media.encode(into: &writer)
+        var added = AddedFields()
+        if self.awaitsReply != false { added.insert(0) }
+        if self.isPassedOn != false { added.insert(1) }
+        added.write(.beforeField, into: &writer)
         writer.write(self.label)
         self.routing.encode(into: &writer)
         writer.write(self.waitingSince)
@@ -246,11 +261,20 @@ extension Enqueue {
         self.role.encode(into: &writer)
         writer.write(self.assignment)
         writer.write(self.number)
+        if added.contains(0) {
+            writer.require(.v26)
+            writer.write(self.awaitsReply)
+        }
+        if added.contains(1) {
+            writer.require(.v26)
+            writer.write(self.isPassedOn)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
         self.ticket = try reader.read()
         self.media = try reader.read()
+        var added = try AddedFields(.beforeField, from: &reader)
         self.label = try reader.readOptional()
         self.routing = try reader.read()
         self.waitingSince = try reader.readOptional()
@@ -258,6 +282,9 @@ extension Enqueue {
         self.role = try reader.read()
         self.assignment = try reader.readOptional()
         self.number = try reader.readOptional()
+        self.awaitsReply = added.take(0) ? try reader.readFlag() : false
+        self.isPassedOn = added.take(1) ? try reader.readFlag() : false
+        try added.finish("added field of enqueue")
     }
 }
 

@@ -14,6 +14,10 @@ public enum QueueCommand: EntityCommand, Equatable {  // wire: since=23
     case coded(HandledWork, insteadOf: String?)  // wire: tag=27
     /// The agent of this consult or conference ticket is now the owner.
     case handedOver(Ticket)  // wire: tag=32 since=24
+    /// The conversation has its first message, so only a reply answers this ticket.
+    case awaitReply(Ticket)  // wire: tag=41 since=26
+    /// An agent has replied to the customer, or the conversation has ended or entered a queue again without a reply.
+    case settleReply(ConversationID, isReplied: Bool)  // wire: tag=42 since=26
     // From the agent, logged.
     case ringing(Ticket, attempt: UInt32, AgentID)  // wire: tag=3
     case refused(Ticket, attempt: UInt32, AgentSnapshot)  // wire: tag=4
@@ -101,8 +105,12 @@ public struct Enqueue: Sendable, Equatable, WireValue {  // wire: since=23
     public var assignment: Assignment?
     /// The phone number, for a callback.
     public var number: String?
+    /// Whether it counts as answered at an agent's first reply, and not when an agent accepts it.
+    public var awaitsReply = false  // wire: since=26
+    /// Whether its owner has transferred it to a colleague, which is no new entry into the queue.
+    public var isPassedOn = false  // wire: since=26
     /// Whether the ticket represents a new contact in the waiting list.
-    public var isOffered: Bool { role == .owner && assignment == nil && !routing.isFollowUp }
+    public var isOffered: Bool { role == .owner && assignment == nil && !routing.isFollowUp && !isPassedOn }
 
     /// Returns whether the ticket is scheduled for later. Only a callback can be; for others, a future time is clock
     /// skew.

@@ -213,8 +213,12 @@ final class ClusterSnapshot {
         let taken = agents.flatMap { $0.figures.halfHours.all.flatMap(\.figures.queues.counts.values) }
         let (ofQueues, ofAgents) = (counted.reduce(ContactCounts(), +), taken.reduce(ContactCounts(), +))
         let figures: [(String, KeyPath<ContactCounts, UInt64>)] = [
-            ("answered", \.answered), ("handled", \.handled), ("unanswered", \.unanswered), ("declined", \.declined),
+            ("handled", \.handled), ("unanswered", \.unanswered), ("declined", \.declined),
         ]
+        // An agent also counts work that it left without a reply, or took over from a colleague.
+        guard ofQueues.answered <= ofAgents.answered else {
+            return "figures: queues count \(ofQueues.answered) answered, agents only \(ofAgents.answered)"
+        }
         return figures.first { ofQueues[keyPath: $0.1] != ofAgents[keyPath: $0.1] }.map { name, path in
             "figures: queues count \(ofQueues[keyPath: path]) \(name), agents \(ofAgents[keyPath: path])"
         }
@@ -222,7 +226,7 @@ final class ClusterSnapshot {
 
     /// An empty queue that has not counted exactly one exit for each entry. Format 23 does not count every exit.
     var unbalancedQueue: String? {
-        for queue in queues where queue.tickets.values.isEmpty {
+        for queue in queues where queue.tickets.values.isEmpty && !queue.hasAwaitedReplies {
             let sum = queue.figures.halfHours.all.flatMap(\.figures.media.values).reduce(ContactCounts(), +)
             guard sum.offered != sum.leftQueue else { continue }
             return "figures: \(queue.id) counts \(sum.offered) offered, but \(sum.leftQueue) left the queue"

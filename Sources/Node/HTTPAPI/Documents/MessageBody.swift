@@ -63,6 +63,9 @@ enum MessageBody {
         if content.sender != .customer, body["choice"] != nil {
             throw .invalid("/choice", "must come from the customer")
         }
+        if body["forward"]?.flag == true, content.sender.agent == nil {
+            throw .invalid("/forward", "must come from an agent")
+        }
         if body["payload"] != nil, content.sender != .customer || body["choice"] != nil {
             throw .invalid("/payload", "must come from the customer, and without a choice")
         }

@@ -58,7 +58,10 @@ enum EventCatalogue {
             "conversation ticket? agent attempt approach? arm? soughtFor? scoreVersion? scoreClass? score?",
             "An agent took the interaction."
         ),
-        ("queue.handedOver", "conversation ticket? agent", "A consulted or invited agent became the owner."),
+        ("queue.replyAwaited", "conversation ticket?", "The accepted interaction is not answered before a reply."),
+        ("queue.replied", "conversation ticket?", "An agent sent the first reply, which answers the interaction."),
+        ("queue.notReplied", "conversation ticket?", "The accepted interaction ended or moved on without a reply."),
+        ("queue.handedOver", "conversation ticket? agent direct?", "A consulted or invited agent became the owner."),
         ("queue.flowedOut", "conversation ticket?", "The interaction overflowed."),
         ("queue.closed", "conversation ticket? outcome?", "The interaction left the queue, served or not."),
         (
@@ -112,7 +115,7 @@ enum EventCatalogue {
         ("conversation.monitorEnded", "agent", "The supervisor stopped monitoring."),
         ("conversation.coachBegan", "agent", "A supervisor started to coach."),
         ("conversation.coachEnded", "agent", "The supervisor stopped coaching."),
-        ("conversation.messagePosted", "number from agent?", "A message was stored."),
+        ("conversation.messagePosted", "number from agent? forward?", "A message was stored."),
         (
             "conversation.deliveryChanged", "firstNumber number state",
             "Delivery states changed in this range of messages."
@@ -174,6 +177,7 @@ enum EventCatalogue {
             .count
         case "talkSeconds", "holdSeconds", "afterContactWorkSeconds", "targetSeconds", "businessValue": .anyNumber
         case "onQueue", "degraded", "subscribed", "external", "busy", "paused", "terminal", "unverified": .flag
+        case "direct", "forward": .flag
         case "ownerWaitSeconds", "keptAgeSeconds", "routingAgeOffset", "opensInSeconds", "closesInSeconds": .anyNumber
         case "preferredTerms", "excludedAgents": .list(.anyText)
         case "priority": .priority

@@ -34,6 +34,7 @@ extension ConversationRoutes {
         let text = request.parameter("id")
         guard let id = ConversationName.id(text) else { throw missing(text) }
         var content = try MessageBody.read(request.body, by: request.principal)
+        content.isForward = request.body["forward"]?.flag == true && services.node.format >= .v26
         let claim = try LeaseRoutes.claim(in: request, services)
         if content.fallbackText != nil { try services.require(.v24, for: "quick replies and cards") }
         let isTracked = content.sender != .customer && services.node.format >= .v24

@@ -83,6 +83,7 @@ extension Schema {
                 "ticket", .integer(1...Int64(UInt32.max)),
                 "Refuses the message unless this is still the conversation's ticket, and no agent is connected."),
             .optional("afterEnd", .flag, "Accepts the message also for a day after the end, which it does not undo."),
+            .optional("forward", .flag, "An agent's message to a third party, which does not count as a reply."),
         ])
 
     package static let message = Schema.object(

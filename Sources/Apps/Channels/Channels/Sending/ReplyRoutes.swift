@@ -138,7 +138,8 @@ struct ReplyRoutes: Sendable {
         options.visibility = message.visibility
         // The transcript has the originals of the pictures that are converted.
         let files = try await Attachments(call.services).files(reply.files, in: reader.conversation)
-        let posted = NewMessage(message.text, from: "agent", attachments: files.map(Attachment.init))
+        var posted = NewMessage(message.text, from: "agent", attachments: files.map(Attachment.init))
+        if options.mail?.action == .forward { posted.forward = true }
         let number = try await log.post(posted, options, clientId: reply.clientId, by: reader.user)
         call.services.hub.publish(ConversationSignal.channel.on(reader.conversation))
         return PostedReply(number: number)
