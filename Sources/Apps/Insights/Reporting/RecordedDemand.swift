@@ -5,6 +5,7 @@ import Foundation
 /// The contacts of queues and the statuses of agents, for planning.
 package struct RecordedDemand: Sendable {
     /// All of them count at the contact's arrival. A follow-up needs an agent too, so it arrives when it returns.
+    /// A transfer to a colleague adds only its handle time.
     package struct Counts: Decodable, Sendable {
         package var offered = 0.0
         package var handled = 0.0
@@ -66,14 +67,15 @@ package struct RecordedDemand: Sendable {
             """
             SELECT date_bin('15 minutes', arrived, 'epoch') AS start, queue,
                 CASE WHEN converted THEN 'callback' ELSE media END AS media, array_to_string(skills, ' ') AS skills,
-                count(*) AS offered, count(handled) AS handled,
+                count(*) FILTER (WHERE is_arrival) AS offered, count(handled) FILTER (WHERE is_arrival) AS handled,
                 coalesce(sum(coalesce(talk, 0) + coalesce(hold, 0) + coalesce(wrapup, 0))
                     FILTER (WHERE handled IS NOT NULL), 0) / 1000 AS handle_seconds,
                 count(exited) FILTER (WHERE target IS NOT NULL AND NOT (\(raw: Metric.isShortAbandon))) AS rated,
-                count(*) FILTER (WHERE counted AND outcome = 'answered' AND wait <= target) AS in_target
+                count(*) FILTER (WHERE exited IS NOT NULL AND \(raw: Metric.isAnswered) AND wait <= target) AS in_target
             FROM \(sql: FactSource.legs.rows(in: range)),
-                LATERAL (SELECT CASE WHEN role <> 'followUp' THEN offered
-                    WHEN part = 0 AND coalesce(outcome, 'answered') = 'answered' THEN began END AS arrived) AS arrival
+                LATERAL (SELECT CASE WHEN role <> 'followUp' THEN coalesce(offered, taken)
+                    WHEN part = 0 AND coalesce(outcome, 'answered') = 'answered' THEN began END AS arrived,
+                    offered IS NOT NULL OR role = 'followUp' AS is_arrival) AS arrival
             WHERE arrived >= \(period.lowerBound) AND arrived < \(period.upperBound) AND queue = ANY(\(queues))
             GROUP BY 1, 2, 3, 4
             """

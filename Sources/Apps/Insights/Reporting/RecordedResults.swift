@@ -58,14 +58,16 @@ package struct RecordedResults: Sendable {
             """
             SELECT CASE outcome WHEN 'answered' THEN alerted ELSE exited END AS time, leg.media, class,
                 CASE outcome WHEN 'answered' THEN leg.agent END AS agent, array_to_string(skills, ' ') AS skills,
-                coalesce(wait / 1000, 0) AS wait, arm IS NOT DISTINCT FROM 'fallback' AS is_fallback,
+                coalesce(extract(epoch FROM taken - leg.began)::float8, wait / 1000, 0) AS wait,
+                arm IS NOT DISTINCT FROM 'fallback' AS is_fallback,
                 (alerted - leg.began < '1 second') IS TRUE AS at_once, work.seconds,
                 CASE state WHEN 'repeated' THEN true WHEN 'resolved' THEN false END AS is_repeated,
                 CASE WHEN is_settled THEN \(sql: condition(of: outcome, days: repeats.days)) END AS has_outcome
             FROM (
                 SELECT * FROM report_legs leg
                 WHERE began >= \(period.lowerBound) AND began < \(period.upperBound) AND queue = \(queue) AND part = 0
-                    AND role = 'owner' AND outcome IN ('answered', 'abandoned') AND exited IS NOT NULL
+                    AND role = 'owner' AND outcome IN ('answered', 'abandoned')
+                    AND \(raw: Metric.acceptanceTime) IS NOT NULL
                     AND NOT EXISTS (
                         SELECT FROM report_legs WHERE \(sql: sameContact) AND queue = leg.queue
                             AND ticket < leg.ticket AND answered IS NOT NULL)

@@ -96,7 +96,8 @@ package struct RecordedWork: Sendable {
                     AS skills,
                 (entered - lag(ended) OVER (PARTITION BY conversation ORDER BY ticket) < '1 minute') IS TRUE
                     AS follows_previous,
-                \(sql: seconds("exited")) AS wait_end, \(sql: seconds("overflowed")) AS overflowed,
+                \(sql: seconds("\(raw: Metric.acceptanceTime)")) AS wait_end,
+                \(sql: seconds("overflowed")) AS overflowed,
                 target / 1000 AS target, coalesce((talk + hold) / 1000, extract(epoch FROM ended - answered)) AS talk,
                 coalesce(wrapup / 1000, 0) AS after_contact,
                 (SELECT coalesce(sum(coalesce(ring / 1000, extract(epoch FROM ended - alerted))), 0) FROM report_legs

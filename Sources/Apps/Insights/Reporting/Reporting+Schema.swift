@@ -144,6 +144,14 @@ extension Reporting {
         + ["queue", "skill", "code", "agent"].map { "ALTER TABLE report_\($0)_quarters ADD handled_again float8;" }
         .joined()
 
+    /// Earlier facts count as they did: answered when accepted, and with campaigns among the conversations.
+    static let replySchema = """
+        ALTER TABLE report_legs ADD taken timestamptz, ADD unreplied boolean;
+        ALTER TABLE report_interactions ADD unprompted boolean;
+        ALTER TABLE report_queue_quarters ADD not_replied float8;
+        ALTER TABLE report_skill_quarters ADD not_replied float8;
+        """
+
     static let unmeasuredIndex =
         "CREATE INDEX CONCURRENTLY IF NOT EXISTS report_messages_began_idx1 ON report_messages (began) WHERE unmeasured"
 

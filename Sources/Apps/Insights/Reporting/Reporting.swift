@@ -9,7 +9,7 @@ package enum Reporting: Feature {
         openResponseSchema, unmeasuredIndex, awaySchema, repeatSchema, RetainedValues.schema, contactSchema,
         AgentGroups.schema,
         "ALTER TABLE report_legs ADD routing json", "ALTER TABLE report_legs ADD class text, ADD arm text",
-        queueIndex, "ALTER TABLE report_statuses ADD moved boolean",
+        queueIndex, "ALTER TABLE report_statuses ADD moved boolean", replySchema,
     ]
 
     package static var automaticTables: [String] {

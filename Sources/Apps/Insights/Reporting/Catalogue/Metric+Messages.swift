@@ -13,7 +13,8 @@ extension Metric {
         "messagesSent", "Messages sent", "Agents' messages, including forwards and those that failed later.",
         Measure("messages_sent", at: "began", if: "sender = 'agent'"))
     private static let automaticMessages = Metric(
-        "automaticMessages", "Automatic messages", "Acknowledgements, and the messages of flows.",
+        "automaticMessages", "Automatic messages",
+        "Acknowledgements, notifications, and the messages of flows and campaigns.",
         Measure("automatic_messages", at: "began", if: "sender = 'system'"))
     private static let messagesFailed = Metric(
         "messagesFailed", "Messages failed", "Agents' and automatic messages that were not delivered.",

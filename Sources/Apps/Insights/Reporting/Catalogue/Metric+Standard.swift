@@ -7,17 +7,18 @@ extension Metric {
     static let ofStatuses = ofRoutingStatuses + presences.map(time)
     static let requests = started.named("requests", "Requests", "Conversations and work items that started.")
     static let conversations = started.named(
-        "conversations", "Conversations", "Conversations that started or reopened.")
+        "conversations", "Conversations",
+        "Conversations that started or reopened. A campaign's message is none, but a reply to it is.")
     static let ofRequests: [Metric] = [
-        offered, answered.named("accepted", "Accepted", "Offers that an agent accepted."),
-        declined.named("rejected", "Rejected", "Offers that an agent rejected. One request can have several."),
+        offered, declined.named("rejected", "Rejected", "Offers that an agent rejected. One request can have several."),
         unanswered, abandoned, averageSpeedOfAnswerSeconds, longestWaitSeconds, handled, averageHandleSeconds,
         holdSeconds.named("parkedSeconds", "Parked time", "Time for which handled work was parked or on hold."),
     ]
+    static let acceptedRequests = accepted.named("accepted", "Accepted", "Offers that an agent accepted.")
     private static let ofWaits: [Metric] = [
         offered, answered, abandoned, abandonRate, serviceLevel, averageSpeedOfAnswerSeconds, longestWaitSeconds,
         waitSeconds, answeredInTarget, leftQueue, rated, shortAbandons, abandonedWithoutOffer, abandonedAfterOffer,
-        abandonSeconds, averageAbandonSeconds, flowOuts,
+        abandonSeconds, averageAbandonSeconds, flowOuts, notReplied,
     ]
     private static let ofOffers: [Metric] = [
         alerted, accepted, acceptedPromptly, acceptedLate, promptRate, lateRate, alertSeconds, averageAlertSeconds,
@@ -36,15 +37,19 @@ extension Metric {
     ]
     private static let presences = ["available", "busy", "away", "break", "meal", "meeting", "training"]
     static let isShortAbandon = "outcome = 'abandoned' AND wait < 5000"
+    static let isAnswered = "outcome = 'answered' AND unreplied IS NULL"
+    /// The end of the customer's wait for an agent, whether or not a reply followed.
+    static let acceptanceTime = "coalesce(taken, exited)"
+    private static let isConversation = "unprompted IS NULL"
 
     // MARK: Waits
 
     private static let offered = Metric(
-        "offered", "Offered", "Entries into the queue, including overflows, moves and transfers.",
+        "offered", "Offered", "Entries into the queue, including overflows, moves and transfers to a queue.",
         Measure("offered", at: "offered"))
     private static let answered = Metric(
-        "answered", "Answered", "Entries that an agent accepted.",
-        Measure("answered", at: "exited", if: "outcome = 'answered'"))
+        "answered", "Answered", "Calls and tasks that an agent accepted, and written work that got a reply.",
+        Measure("answered", at: "exited", if: isAnswered))
     private static let abandoned = Metric(
         "abandoned", "Abandoned", "Customers who gave up before an answer.",
         Measure("abandoned", at: "exited", if: "outcome = 'abandoned'"))
@@ -61,17 +66,17 @@ extension Metric {
     private static let longestWaitSeconds = Metric(
         "longestWaitSeconds", "Longest wait", "The longest wait of an answered or abandoned entry.",
         Measure(
-            "longest_wait_ms", at: "exited", if: "outcome IN ('answered', 'abandoned')", milliseconds: "wait",
+            "longest_wait_ms", at: "exited", if: "(outcome = 'abandoned' OR \(isAnswered))", milliseconds: "wait",
             isMaximum: true))
     private static let waitSeconds = Metric(
         "waitSeconds", "Wait before answer", "The total time from entering the queue to the answer.",
-        Measure("wait_ms", at: "exited", if: "outcome = 'answered'", milliseconds: "wait"))
+        Measure("wait_ms", at: "exited", if: isAnswered, milliseconds: "wait"))
     private static let answeredInTarget = Metric(
         "answeredInTarget", "Answered in target", "Entries that were answered within the queue's target time.",
-        Measure("answered_in_target", at: "exited", if: "outcome = 'answered' AND wait <= target"))
+        Measure("answered_in_target", at: "exited", if: "\(isAnswered) AND wait <= target"))
     private static let leftQueue = Metric(
         "leftQueue", "Left the queue",
-        "Waits that ended in any way: answered, abandoned, overflowed, moved or cancelled.",
+        "Waits that ended in any way: answered, abandoned, overflowed, moved, cancelled or without a reply.",
         Measure("left_queue", at: "exited"))
     private static let rated = Metric(
         "rated", "Left the queue less short abandons",
@@ -93,6 +98,10 @@ extension Metric {
     private static let averageAbandonSeconds = Metric(
         "averageAbandonSeconds", "Average time to abandon", "The average wait of the customers who gave up.",
         abandonSeconds, per: abandoned)
+    private static let notReplied = Metric(
+        "notReplied", "Left without a reply",
+        "Written work that an agent accepted, and that ended or went to a queue without a reply.",
+        Measure("not_replied", at: "exited", if: "unreplied"))
     private static let flowOuts = Metric(
         "flowOuts", "Flow-outs", "Entries to which an overflow rule applied.", Measure("flow_outs", at: "overflowed"))
 
@@ -104,13 +113,13 @@ extension Metric {
         Measure("alerted", at: "alerted", if: "counted"))
     private static let accepted = Metric(
         "accepted", "Accepted", "Offers that the agent accepted.",
-        Measure("accepted", at: "exited", if: "outcome = 'answered'"))
+        Measure("accepted", at: acceptanceTime, if: "outcome = 'answered'"))
     private static let acceptedPromptly = Metric(
         "acceptedPromptly", "Accepted promptly", "Offers that were accepted within 10 seconds.",
-        Measure("accepted_promptly", at: "exited", if: "outcome = 'answered' AND ring <= 10000"))
+        Measure("accepted_promptly", at: acceptanceTime, if: "outcome = 'answered' AND ring <= 10000"))
     private static let acceptedLate = Metric(
         "acceptedLate", "Accepted late", "Offers that were accepted after more than 10 seconds.",
-        Measure("accepted_late", at: "exited", if: "outcome = 'answered' AND ring > 10000"))
+        Measure("accepted_late", at: acceptanceTime, if: "outcome = 'answered' AND ring > 10000"))
     private static let promptRate = Metric(
         "promptRate", "Prompt rate", "The share of accepted offers that were accepted within 10 seconds.",
         acceptedPromptly, per: accepted)
@@ -119,7 +128,7 @@ extension Metric {
         per: accepted)
     private static let alertSeconds = Metric(
         "alertSeconds", "Time to accept", "The total time that accepted offers rang.",
-        Measure("alert_ms", at: "exited", if: "outcome = 'answered'", milliseconds: "ring"))
+        Measure("alert_ms", at: acceptanceTime, if: "outcome = 'answered'", milliseconds: "ring"))
     private static let averageAlertSeconds = Metric(
         "averageAlertSeconds", "Average time to accept", "The average time that an accepted offer rang.", alertSeconds,
         per: accepted)
@@ -179,18 +188,22 @@ extension Metric {
     // MARK: Whole interactions
 
     private static let started = Metric(
-        "started", "Started", "Interactions that started, in self-service or in a queue.",
-        Measure("started", at: "began"))
-    private static let ended = Metric("ended", "Ended", "Interactions that ended.", Measure("ended", at: "ended"))
+        "started", "Started",
+        "Interactions that started, in self-service or in a queue, without campaigns' unanswered contacts.",
+        Measure("started", at: "began", if: isConversation))
+    private static let ended = Metric(
+        "ended", "Ended", "Interactions that ended.", Measure("ended", at: "ended", if: isConversation))
     private static let durationSeconds = Metric(
         "durationSeconds", "Duration", "The total time from start to end of the ended interactions.",
-        Measure("duration_ms", at: "ended", milliseconds: "round(1000 * date_part('epoch', ended - began))"))
+        Measure(
+            "duration_ms", at: "ended", if: isConversation,
+            milliseconds: "round(1000 * date_part('epoch', ended - began))"))
     private static let averageDurationSeconds = Metric(
         "averageDurationSeconds", "Average duration", "The average time from start to end.", durationSeconds, per: ended
     )
     private static let longInteractions = Metric(
         "longInteractions", "Over an hour", "Ended interactions that lasted more than an hour.",
-        Measure("long_interactions", at: "ended", if: "ended - began > interval '1 hour'"))
+        Measure("long_interactions", at: "ended", if: "\(isConversation) AND ended - began > interval '1 hour'"))
     private static let reopened = Metric(
         "reopened", "Reopened", "Interactions in which a customer returned to an ended thread.",
         Measure("reopened", at: "began", if: "dormant IS NOT NULL"))

@@ -67,7 +67,8 @@ extension ReportView {
         parts: [(.interactions, [Metric.conversations]), (.messages, Metric.ofMessages), (.legs, Metric.ofQueues)],
         dimensions: [.channel, .queue, .agent, .mediaType, .division],
         defaultColumns: [
-            "conversations", "messagesReceived", "messagesSent", "messagesFailed", "averageResponseSeconds",
+            "conversations", "messagesReceived", "messagesSent", "automaticMessages", "messagesFailed",
+            "averageResponseSeconds",
             "serviceLevel", "averageHandleSeconds",
         ])
     private static let outcomes = ReportView(
@@ -77,7 +78,7 @@ extension ReportView {
         defaultColumns: ["started", "ended", "averageDurationSeconds", "longInteractions", "reopened"])
     private static let sources = ReportView(
         "sources", "Requests by source", "Requests and their offers by case system, capture point or channel.",
-        parts: [(.interactions, [Metric.requests]), (.legs, Metric.ofRequests)],
+        parts: [(.interactions, [Metric.requests]), (.legs, [Metric.acceptedRequests]), (.legs, Metric.ofRequests)],
         dimensions: [ReportDimension("source", "Source", column: "channel"), .queue, .mediaType, .division],
         defaultColumns: [
             "requests", "accepted", "rejected", "unanswered", "averageSpeedOfAnswerSeconds", "longestWaitSeconds",

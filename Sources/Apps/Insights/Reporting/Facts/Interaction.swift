@@ -29,6 +29,8 @@ struct Interaction: Fact {
     var media = ""
     var channel = ""
     var direction = "inbound"
+    /// True for a campaign's or a program's contact, until the customer responds in it or it enters a queue.
+    var unprompted: Bool?
     /// Milliseconds since the end of the previous interaction, if the customer reopened the conversation.
     var dormant: Double?
     var ended: Date?
@@ -52,8 +54,11 @@ struct Interaction: Fact {
         posted = event.integer("number")
         let sender = event["from"] ?? ""
         var response: Double?
-        if sender == "customer" { unanswered = unanswered ?? updated }
-        if sender == "agent", let since = unanswered {
+        if sender == "customer" {
+            unanswered = unanswered ?? updated
+            unprompted = nil
+        }
+        if sender == "agent", event.data["forward"]?.flag != true, let since = unanswered {
             response = updated.milliseconds(since: since)
             unanswered = nil
         }
@@ -79,6 +84,7 @@ struct Interaction: Fact {
             last = max(last, event.ticket)
             channel = event["channel"] ?? channel
             direction = event["direction"] ?? direction
+            unprompted = event.name == "leased" && direction == "outbound" ? true : nil
             if media.isEmpty { media = event["mediaType"] ?? "" }
         case "connected": queue = event["queue"] ?? queue
         case "ended":

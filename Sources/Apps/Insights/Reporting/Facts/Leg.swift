@@ -23,9 +23,10 @@ struct Leg: Fact {
     var updated: Date
     var media = ""
     var channel = ""
-    /// `owner`, `consult`, `conference`, `outbound`, `followUp`, or `pulled` from a workbin.
+    /// `owner`, `consult`, `conference`, `outbound`, `followUp`, `transfer` to a colleague, or `pulled` from a workbin.
     var role = "owner"
-    /// Whether it counts as offered to the queue: an owner's entry, or a consult that was handed the customer.
+    /// Whether it counts as offered to its agent: an owner's entry, a transfer, or a consult that was handed the
+    /// customer. It counts for the queue only if it also has `offered`.
     var counted = true
     var skills: [String] = []
     /// The event's `skillTerms`.
@@ -48,6 +49,10 @@ struct Leg: Fact {
     var offered: Date?
     var exited: Date?
     var overflowed: Date?
+    /// When it counts as accepted by its agent, unless that is `exited`.
+    var taken: Date?
+    /// True for accepted written work without a reply. Its wait has no end until the conversation moves on.
+    var unreplied: Bool?
     /// `answered`, `abandoned`, `flowOut` or `removed`; of a failed offer `declined`, `unanswered` or `withdrawn`.
     var outcome: String?
     var wait: Double?
@@ -65,20 +70,20 @@ struct Leg: Fact {
     var wrapup: Double?
     var code = ""
 
-    var quarters: [Int] { [offered, exited, overflowed, alerted, ended, handled].compactMap { $0?.quarter } }
+    var quarters: [Int] { [offered, exited, taken, overflowed, alerted, ended, handled].compactMap { $0?.quarter } }
 
     /// Applies an event of the entry's queue. Returns the row of an offer that has failed.
     mutating func apply(_ event: FactEvent) -> Leg? {
-        let mayFollowEnd = event.name == "handled" || event.name == "outboundHandled"
+        let mayFollowEnd = ["handled", "outboundHandled", "replied", "notReplied"].contains(event.name)
         guard event.time >= updated, ended == nil || mayFollowEnd else { return nil }
         updated = event.time
         switch event.name {
         case "waiting":
             route(event)
             role = event["role"] ?? "owner"
-            counted = role == "owner"
+            counted = role == "owner" || role == "transfer"
             if updated > began { requeued = updated } else { routing = RecordedRouting(entry: event) }
-            if counted { offered = offered ?? updated }
+            if role == "owner" { offered = offered ?? updated }
         case "changed": if answered == nil { change(event) }
         case "alerting": alert(event)
         case "connected":
@@ -91,10 +96,15 @@ struct Leg: Fact {
             if event["outcome"] == "declined", event.integer("attempt") > attempt { alert(event) }
             if event.integer("attempt") == attempt { return withdraw(as: event["outcome"]) }
         case "scheduled": return withdraw(as: "withdrawn")
-        case "handedOver":
-            counted = true
-            offered = updated
-            exited = updated
+        case "replyAwaited":
+            taken = answered
+            unreplied = true
+            exited = nil
+            wait = nil
+        case "replied", "notReplied":
+            if event.name == "replied" { unreplied = nil }
+            endWait(at: updated, as: "answered")
+        case "handedOver": takeOver(isEntry: event.data["direct"]?.flag != true)
         case "flowedOut": overflowed = updated
         case "closed":
             ended = updated
@@ -115,13 +125,22 @@ struct Leg: Fact {
         ring = time.milliseconds(since: alerted ?? time)
         alerted = alerted ?? time
         answered = time
+        unreplied = nil
+        if counted, offered == nil { taken = time }
         endWait(at: time, as: "answered")
     }
 
     mutating func endWait(at time: Date, as outcome: String) {
         self.outcome = outcome
         wait = time.milliseconds(since: requeued ?? began)
-        if counted { exited = time }
+        if offered != nil { exited = time }
+    }
+
+    private mutating func takeOver(isEntry: Bool) {
+        counted = true
+        guard isEntry else { return taken = updated }
+        offered = updated
+        exited = updated
     }
 
     private mutating func alert(_ event: FactEvent) {
@@ -151,6 +170,8 @@ struct Leg: Fact {
         guard let start = alerted else { return nil }
         let rang = (answered ?? updated).milliseconds(since: start)
         exited = nil
+        taken = nil
+        unreplied = nil
         outcome = nil
         wait = nil
         answered = nil

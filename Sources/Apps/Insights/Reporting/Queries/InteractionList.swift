@@ -60,7 +60,7 @@ struct InteractionList {
             "consults", "Consults", .count, "count(answered) FILTER (WHERE role = 'consult')",
             ofLegs: "Accepted consults."),
         Column(
-            "consultTransfers", "Consult transfers", .count, "count(offered) FILTER (WHERE role = 'consult')",
+            "consultTransfers", "Consult transfers", .count, "count(*) FILTER (WHERE role = 'consult' AND counted)",
             ofLegs: "Consults after which the consulted agent took over."),
         Column("messages", "Messages", .count, "i.messages"),
         Column("messagesReceived", "Messages received", .count, messages(if: "sender = 'customer'")),

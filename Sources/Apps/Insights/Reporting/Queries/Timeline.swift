@@ -80,13 +80,21 @@ struct Timeline {
             add(leg.began, "queued", "Taken from a workbin")
         } else if leg.part == 0, leg.role == "followUp" {
             add(leg.began, "queued", "Returned to \(queue)")
+        } else if leg.part == 0, leg.role == "transfer" {
+            add(leg.began, "queued", "Passed to a colleague")
         } else if leg.part == 0 {
             add(leg.began, "queued", leg.role == "owner" ? "Entered \(queue)" : "\(leg.role.capitalized) in \(queue)")
         }
         add(leg.overflowed, "flowedOut", "Overflowed from \(queue)")
         add(leg.alerted, "alerting", "Offered to \(agent)")
         add(leg.answered, "answered", "\(agent) accepted")
-        if leg.role != "owner" { add(leg.offered, "handedOver", "\(agent) took over") }
+        if !["owner", "transfer"].contains(leg.role) {
+            add(leg.offered ?? leg.taken, "handedOver", "\(agent) took over")
+        } else if leg.offered != nil, leg.taken != nil, leg.unreplied == nil {
+            add(leg.exited, "replied", "The customer got the first reply")
+        } else if leg.unreplied == true {
+            add(leg.exited, "notReplied", "Left \(queue) without a reply")
+        }
         if let outcome = leg.outcome { add(leg.ended, outcome, Self.outcomes[outcome], agent: leg.agent) }
         if leg.transferred { add(leg.ended, "transferred", "Transferred from \(agent)") }
         let code = name("wrapUpCode", leg.code)
