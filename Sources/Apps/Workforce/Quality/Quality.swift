@@ -63,6 +63,11 @@ package enum Quality: RecordingObserver, ConversationProtector, RollbackRepair, 
         UPDATE configuration SET document = regexp_replace(document::text, '"quietDays": *0', '"quietDays":7')::json
         WHERE kind = 'quality-policies' AND document->'survey'->>'quietDays' = '0'
         """,
+        // The answers stay, and so does the earlier total, in the history.
+        """
+        UPDATE evaluations SET score = NULL, critical_score = NULL
+        WHERE evaluator = '' AND answered < omitted AND is_fatal IS NOT TRUE AND is_assisted IS NOT TRUE
+        """,
     ]
     package static let protectedConversations: SQL =
         "SELECT conversation FROM quality_interactions WHERE protection IS NOT NULL"

@@ -121,7 +121,7 @@ enum QualityReports {
                 "questionsLeftOut", "Questions left out", "The average number without an automatic answer.",
                 of: "omitted", if: "score IS NOT NULL", per: scored),
             Metric(
-                "unscored", "Without a score", "Parts for which no question that counts was answered.",
+                "unscored", "Without a score", "Parts for which too few questions were answered.",
                 if: "released_at IS NOT NULL AND score IS NULL"),
             Metric("waiting", "Waiting", "Parts that wait for their transcript or a model.", if: "released_at IS NULL"),
             Metric("fatal", "Fatal", "Scores with a failed fatal question.", if: "is_fatal"),

@@ -51,10 +51,11 @@ struct EvaluationActions {
         _ stored: StoredEvaluation, _ sheet: ScoreSheet, _ form: EvaluationForm, in transaction: Transaction
     ) async throws {
         let evaluation = stored.summary
-        let scores = EvaluationScores(sheet, form)
+        let scores = EvaluationScores(sheet, form, findings: stored.automatic?.findings)
         let isFirst = evaluation.releasedAt == nil
         guard let total = scores.total else {
-            throw Problem.invalid("/sheet/answers", "must have a question that counts")
+            let share = stored.automatic == nil ? "" : ", and answer at least half of the questions"
+            throw Problem.invalid("/sheet/answers", "must have a question that counts\(share)")
         }
         let event = EvaluationEvent(
             action: isFirst ? "release" : "rescore", author: user.name, time: services.now, comment: nil, score: total)

@@ -123,7 +123,8 @@ struct EvaluationRoutes: Sendable {
         if stored.automatic != nil, user.has(.evaluate) { try await scores.markSeen(beside: summary, by: user.id) }
         let isCompared = canScore && !summary.isAutomatic ? try await scores.exists(beside: summary) : false
         return Evaluation(
-            summary: summary, form: form, sheet: shown, scores: shown.map { EvaluationScores($0, form) },
+            summary: summary, form: form, sheet: shown,
+            scores: shown.map { EvaluationScores($0, form, findings: stored.automatic?.findings) },
             revision: stored.revision, canScore: canScore,
             canRespond: summary.agent == user.id && [.released, .acknowledged, .rescored].contains(summary.state),
             history: stored.history, lines: lines,

@@ -84,11 +84,12 @@ package struct EvaluationScores: APIModel, Equatable {
 
     package static let rules = [
         "total": FieldRule(
-            note: "Absent while no question counts. A group in which none counts leaves its weight to the others.")
+            note: "Absent while no question counts. A group in which none counts leaves its weight to the others. "
+                + "An automatic score has none unless half of its questions are answered, or a fatal one has failed.")
     ]
 
-    package let total: Double?
-    package let critical: Double?
+    package private(set) var total: Double?
+    package private(set) var critical: Double?
     package let isFatal: Bool
     let groups: [GroupScore]
 
@@ -113,6 +114,23 @@ package struct EvaluationScores: APIModel, Equatable {
             isFatal ? 0 : weights == 0 ? nil : (counted.reduce(0) { $0 + $1.score * $1.weight } / weights).toHundredths
         critical = share(form.questions.filter(\.critical))?.toHundredths
         groups = form.groups.map { GroupScore(name: $0.name, score: share($0.questions)?.toHundredths) }
+    }
+
+    /// The scores of a sheet that may omit questions. Fewer than half of them say too little about the whole form, and
+    /// give no total unless a fatal one has failed.
+    init(_ sheet: ScoreSheet, _ form: EvaluationForm, findings: [String: Finding]?) {
+        self.init(sheet, form)
+        guard let findings, !isFatal else { return }
+        let visible = sheet.visibleQuestions(of: form)
+        let answered = visible.count { sheet.answers[$0].map { $0.option != nil || $0.notApplicable } ?? false }
+        // A question is also left out while the one on which it depends has no answer.
+        let undecided = form.questions.count { question in
+            guard let earlier = question.visibleIf?.question, findings[question.id] != nil else { return false }
+            return sheet.answers[earlier]?.option == nil && sheet.answers[earlier]?.notApplicable != true
+        }
+        guard 2 * answered < visible.count + undecided else { return }
+        total = nil
+        critical = nil
     }
 }
 

@@ -99,7 +99,7 @@ struct ScoringJob: Sendable {
             else { return }
             try await AutomaticScoreStore(services, in: transaction).save(
                 AutomaticScore(findings: findings, recordings: transcript.recordings.count), sheet,
-                EvaluationScores(sheet, form), of: id, revision: stored.revision)
+                EvaluationScores(sheet, form, findings: findings), of: id, revision: stored.revision)
         }
         return .done
     }
