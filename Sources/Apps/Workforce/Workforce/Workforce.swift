@@ -13,7 +13,7 @@ package enum Workforce: Feature {
     ]
     package static let migrations = [
         schema, UncoveredShiftStore.schema, FormerAgents.schema, EditedShifts.schema, ReschedulingStore.schema,
-        ReschedulingStore.undoSchema,
+        ReschedulingStore.undoSchema, TimeOffStore.daySchema,
     ]
 
     /// It stores only counts of contacts.

@@ -49,8 +49,9 @@ enum WorkforceReports {
             ])
             + [
                 seconds(
-                    "approvedSeconds", "Approved time", "Of all the days of approved requests.",
-                    "60 * minutes * cardinality(dates)", if: "state = 'approved'")
+                    "approvedSeconds", "Approved time", "The paid time of approved requests, by shift or work plan.",
+                    "60 * (SELECT sum(length) FROM unnest(\(TimeOffStore.dayMinutes)) AS length)",
+                    if: "state = 'approved'")
             ]
         let ofTrades = counts([
             "approved": "Approved", "matched": "Waiting for a decision", "refused": "Refused", "cancelled": "Cancelled",

@@ -73,7 +73,9 @@ struct TimeOffActions {
         guard dates[dates.count - 1] <= today + Self.daysAhead else {
             throw Problem.invalid("/dates", "must be within two years")
         }
-        let minutes = input.from.map { (input.to?.minutes ?? 0) - $0.minutes } ?? code.minutes
+        let length = input.from.map { (input.to?.minutes ?? 0) - $0.minutes }
+        let period = dates[0]..<dates[dates.count - 1] + 1
+        let holidays = try await unit.closedDays(during: period, services)
         return try await services.database.transaction { transaction in
             try await book.lock(transaction)
             let store = TimeOffStore(database: transaction)
@@ -85,14 +87,20 @@ struct TimeOffActions {
             }
             try requireNoOverlap(of: input, with: open.filter { $0.id != id })
             let limit = try await book.plan(for: input.code, in: management, transaction)?.limit
+            let calendar = try await TimeOffCalendar(
+                of: agent, during: period, holidays: holidays, unit, in: transaction)
+            let dayMinutes =
+                input.from.map { from in dates.map { calendar.minutes(on: $0, from: from, length: length ?? 0) } }
+                ?? calendar.minutes(on: dates, code: code, replacing: old?.dates ?? [])
             // A changed request takes a new id, and with it the last place on the waiting list.
             if let old { try await store.delete(old.id) }
             let new = try await store.add(
                 TimeOffStore.NewRequest(
                     agent: agent, unit: management, division: unit.division, code: input.code, dates: dates,
-                    from: input.from, minutes: minutes, note: input.note, limit: limit, createdAt: services.now))
+                    from: input.from, minutes: length ?? dayMinutes.max() ?? 0, dayMinutes: dayMinutes,
+                    note: input.note, limit: limit, createdAt: services.now))
             let request = try await store.read(new, for: user)
-            let waiting = try await store.waitingDays(under: limit, on: dates)
+            let waiting = try await store.waitingDays(under: limit, on: request.workdays)
             if try await book.fullDays(for: request, in: transaction).isEmpty, waiting.isEmpty {
                 try await book.admit(request, in: transaction)
             } else {

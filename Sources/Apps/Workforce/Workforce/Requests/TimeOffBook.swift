@@ -26,7 +26,9 @@ struct TimeOffBook {
         else { return [] }
         let used = try await TimeOffStore(database: transaction).approvedMinutes(
             under: id, on: request.dates, pendingBeside: countsPending ? request.id : nil)
-        return request.dates.filter { used[$0, default: 0] + request.minutes > limit.minutes(on: $0) }
+        return zip(request.dates, request.dayMinutes)
+            .filter { date, minutes in minutes > 0 && used[date, default: 0] + minutes > limit.minutes(on: date) }.map(
+                \.0)
     }
 
     /// Moves the requests that fit the limit off the waiting list.
@@ -37,7 +39,7 @@ struct TimeOffBook {
         for request in waiting {
             let full = try await fullDays(for: request, in: transaction)
             // A later, shorter request must not take the time that this one waits for.
-            if full.isEmpty, blocked.isDisjoint(with: request.dates) {
+            if full.isEmpty, blocked.isDisjoint(with: request.workdays) {
                 try await admit(request, in: transaction)
             } else {
                 blocked.formUnion(full)

@@ -7,10 +7,12 @@ enum TimeOffRoutes {
     private struct TimeOffDay: APIModel {
         static let rules = [
             "limitMinutes": FieldRule(note: "Absent without a limit."),
-            "isWorkday": FieldRule(note: "By the published schedule, or else by the work plan."),
+            "isWorkday": FieldRule(note: "By the published schedule, or else by the work plan and the holidays."),
+            "minutes": FieldRule(note: "The time that the whole day takes, if it is requested alone."),
         ]
         let date: LocalDate
         let isWorkday: Bool
+        let minutes: Int
         let limitMinutes: Int?
         let approvedMinutes: Int
         let waiting: Int
@@ -92,21 +94,20 @@ enum TimeOffRoutes {
         }
         let book = TimeOffBook(services: services)
         let dates = try call.timeline(in: unit.zone).dates
-        let id = try await book.plan(for: call.query["code"] ?? "time-off", in: management, database)?.limit ?? ""
+        let code = call.query["code"] ?? "time-off"
+        let id = try await book.plan(for: code, in: management, database)?.limit ?? ""
         let limit = try await ConfigurationStore<TimeOffLimit>(services).document(id, in: database)
         let store = TimeOffStore(database: database)
         let used = try await store.approvedMinutes(under: id, on: Array(dates))
         let waiting = try await store.waitingDays(under: id, on: Array(dates))
-        let schedules = try await ScheduleStore(database: database).published(in: unit.id, during: dates)
-        let worked = try await ShiftStore(database: database).published(of: [agent], during: dates).map(\.date)
+        let holidays = try await unit.closedDays(during: dates, services)
+        let calendar = try await TimeOffCalendar(of: agent, during: dates, holidays: holidays, unit, in: database)
+        guard let activity = unit.codes[code] else { throw Problem.notFound("activity code '\(code)'") }
         return ItemList(
             dates.map { date in
-                let isWorkday =
-                    schedules.contains { $0.dates.contains(date) }
-                    ? worked.contains(date)
-                    : unit.members[agent]?.plan.map { unit.rules[$0].allowsWork(on: date) } ?? true
+                let minutes = calendar.minutes(on: [date], code: activity)[0]
                 return TimeOffDay(
-                    date: date, isWorkday: isWorkday, limitMinutes: limit?.minutes(on: date),
+                    date: date, isWorkday: minutes > 0, minutes: minutes, limitMinutes: limit?.minutes(on: date),
                     approvedMinutes: used[date] ?? 0, waiting: waiting.count { $0.contains(date) })
             })
     }

@@ -22,6 +22,7 @@ struct TimeOffStore {
         let dates: [LocalDate]
         let from: ClockTime?
         let minutes: Int
+        let dayMinutes: [Int]
         let note: String?
         let limit: String?
         let createdAt: Date
@@ -31,6 +32,10 @@ struct TimeOffStore {
         let id: Int
         let timeOffLimit: String?
     }
+
+    static let daySchema = "ALTER TABLE time_off ADD day_minutes integer[]"
+    /// SQL for the minutes of each date. A request of an earlier release has one length for all.
+    static let dayMinutes = "coalesce(day_minutes, array_fill(minutes, ARRAY[cardinality(dates)]))"
 
     let database: any SQLExecutor
 
@@ -90,7 +95,7 @@ struct TimeOffStore {
     ) async throws -> [LocalDate: Int] {
         try await database.query(
             """
-            SELECT day, sum(minutes) FROM time_off, unnest(dates) AS day
+            SELECT day, sum(length) FROM time_off, unnest(dates, \(raw: Self.dayMinutes)) AS taken (day, length)
             WHERE (state = 'approved' OR (state = 'pending' AND id <> \(request))) AND time_off_limit = \(limit)
             AND dates && \(dates.map(\.description))::date[] GROUP BY day
             """
@@ -102,10 +107,10 @@ struct TimeOffStore {
         try await database.query(
             """
             INSERT INTO time_off (agent, unit, division, code, dates, start_minute, minutes, note, state,
-                time_off_limit, began, updated)
+                time_off_limit, began, updated, day_minutes)
             VALUES (\(new.agent), \(new.unit), \(new.division), \(new.code), \(new.dates.map(\.description)),
                 \(new.from?.minutes), \(new.minutes), \(new.note), 'pending', \(new.limit),
-                \(new.createdAt), \(new.createdAt))
+                \(new.createdAt), \(new.createdAt), \(new.dayMinutes.map(String.init))::integer[])
             RETURNING id
             """)[0].get("id")
     }
@@ -150,6 +155,7 @@ struct TimeOffStore {
             """
             SELECT id, agent, \(raw: ReportDimension.agent.label(of: "agent")) AS agent_name, unit AS management_unit,
                 code, to_json(dates) AS dates, start_minute AS "from", minutes, note, state, time_off_limit AS "limit",
+                to_json(\(raw: Self.dayMinutes)) AS day_minutes,
                 decided_by, reason, began AS created_at, CASE WHEN state = 'waitlisted' THEN (
                     SELECT count(*) FROM time_off other WHERE other.state = 'waitlisted' AND other.id <= time_off.id
                         AND other.time_off_limit = time_off.time_off_limit AND other.dates && time_off.dates

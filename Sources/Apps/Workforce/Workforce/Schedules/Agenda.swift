@@ -26,6 +26,8 @@ struct Agenda: Sendable {
     private(set) var daysOff: [String: Set<LocalDate>] = [:]
     /// Appointments, and time off for a part of a day.
     private(set) var overlays: [String: [AgendaEntry]] = [:]
+    /// The minutes of each whole day off whose activity code is paid.
+    private(set) var paidDaysOff: [String: [LocalDate: Int]] = [:]
     private let codes: [String: ActivityCode]
     private var timeOffCodes: [String: [LocalDate: String]] = [:]
 
@@ -36,10 +38,11 @@ struct Agenda: Sendable {
     ) async throws {
         self.codes = codes
         for request in try await TimeOffStore(database: database).approved(of: agents, during: dates) {
-            for date in request.dates where dates.contains(date) {
+            for (date, minutes) in zip(request.dates, request.dayMinutes) where dates.contains(date) {
                 guard let minute = request.from?.minutes else {
                     daysOff[request.agent, default: []].insert(date)
                     timeOffCodes[request.agent, default: [:]][date] = request.code
+                    if codes[request.code]?.isPaid == true { paidDaysOff[request.agent, default: [:]][date] = minutes }
                     continue
                 }
                 let start = date.time(atMinute: minute, in: zone) ?? date.start(in: zone) + 60 * Double(minute)
@@ -101,6 +104,12 @@ struct Agenda: Sendable {
             agenda.entries[agent] = entries.sorted { $0.start < $1.start }
         }
         return agenda
+    }
+
+    /// Returns the paid time of an agent's shifts and days off. A day off counts as its request does.
+    func paidMinutes(of agent: String, shifts: [Shift], during dates: Range<LocalDate>) -> Int {
+        let worked = shifts.filter { dates.contains($0.date) && daysOff[agent]?.contains($0.date) != true }
+        return worked.reduce(0) { $0 + $1.paidMinutes(codes) } + dates.reduce(0) { $0 + (paidDaysOff[agent]?[$1] ?? 0) }
     }
 
     func queueTimes(of agent: String) -> [Range<Date>] {

@@ -76,7 +76,7 @@ enum OwnScheduleRoutes {
             weekStart: unit?.business.weekStart ?? .monday, shifts: shifts,
             entries: (agenda.entries[user.id] ?? []).filter { $0.end > timeline.start },
             daysOff: timeline.dates.filter { agenda.daysOff[user.id]?.contains($0) == true },
-            paidMinutes: shifts.reduce(0) { $0 + $1.paidMinutes(unit?.codes ?? [:]) },
+            paidMinutes: agenda.paidMinutes(of: user.id, shifts: shifts, during: timeline.dates),
             timeOffCodes: Activity.list(unit?.codes ?? [:]).filter { $0.category == .timeOff },
             canTrade: user.has(.tradeShifts) && unit?.settings(of: user.id)?.trading.enabled == true,
             preferences: settings?.preferences ?? ShiftPreferences(json: [:]),

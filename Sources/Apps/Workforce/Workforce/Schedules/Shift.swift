@@ -28,6 +28,17 @@ struct Shift: APIModel, Equatable {
         activities.filter { codes[$0.code]?.isPaid == true }.reduce(0) { $0 + $1.minutes }
     }
 
+    func paidMinutes(_ codes: [String: ActivityCode], during period: Range<Date>) -> Int {
+        var time = start
+        var seconds = 0.0
+        for part in activities {
+            let within = (time..<time + 60 * Double(part.minutes)).clamped(to: period)
+            if codes[part.code]?.isPaid == true { seconds += within.upperBound.timeIntervalSince(within.lowerBound) }
+            time += 60 * Double(part.minutes)
+        }
+        return Int(seconds / 60)
+    }
+
     func slots(on timeline: Timeline, _ codes: [String: ActivityCode]) -> (start: Int, end: Int, paid: Int) {
         (timeline.slot(at: start), timeline.slot(at: end - 1) + 1, (paidMinutes(codes) + 7) / 15)
     }

@@ -12,6 +12,8 @@ enum ShiftRoutes {
         static let rules = [
             "daysOff": FieldRule(note: "Approved time off, which replaces a shift."),
             "overlays": FieldRule(note: "Appointments, and time off for a part of a day."),
+            "paidDaysOff": FieldRule(note: "The paid minutes of each of the days off."),
+            "paidMinutes": FieldRule(note: "Of the shifts that are worked, and of the days off."),
             "warnings": FieldRule(note: "Of the whole schedule."),
         ]
         let agent: String
@@ -19,6 +21,7 @@ enum ShiftRoutes {
         let shifts: [Shift]
         let daysOff: [LocalDate]
         let overlays: [AgendaEntry]
+        let paidDaysOff: [Int]
         let paidMinutes: Int
         let warnings: [ScheduleWarning]
     }
@@ -146,7 +149,9 @@ enum ShiftRoutes {
             return AgentShifts(
                 agent: agent, name: name, shifts: shifts, daysOff: daysOff,
                 overlays: (history.agenda.overlays[agent] ?? []).filter { dates.contains($0.date) },
-                paidMinutes: shifts.reduce(0) { $0 + $1.paidMinutes(unit.codes) }, warnings: history.breaches(of: agent)
+                paidDaysOff: daysOff.map { history.agenda.paidDaysOff[agent]?[$0] ?? 0 },
+                paidMinutes: history.agenda.paidMinutes(of: agent, shifts: shifts, during: dates),
+                warnings: history.breaches(of: agent)
             )
         }
         return ItemList(items, limit: call.limit) { _ in "\(skipped + call.limit)" }
