@@ -73,6 +73,7 @@ package enum MailReplies: Feature {
         registry.routes += ReadingRoutes.routes + ReviewRoutes.routes + [SendingDomain.recordRoute]
         registry.routes += ComposerRoutes(directory: directory).routes + MailSignature.routes
         registry.routes.append(MailCustomerRoute(directory: directory).route)
+        if services.settings.servesDemo { registry.routes.append(SampleOutbox.route) }
         registry.jobs.append(RejectionJob(directory: directory, services: services).kind)
     }
 }

@@ -4,6 +4,9 @@ import MailFormat
 /// The one way by which a mailbox's mail leaves.
 extension MailSender {
     func test() async throws -> String {
+        if SampleOutbox.serves(mailbox, services) {
+            return "The sample catches its emails, and shows them at /demo/mail."
+        }
         try await MailConnection.using(.smtp, of: mailbox, context) { try await Submission($0, from: sender).test() }
         return "The SMTP server accepts mail from \(sender)."
     }
@@ -16,6 +19,7 @@ extension MailSender {
     ) async throws -> SentPart {
         var mail = composed
         mail.references.append(mail.messageId)
+        if SampleOutbox.serves(mailbox, services) { return SampleOutbox.add(mail, to: recipients, from: mailbox) }
         if mailbox.usesGraph { return try await GraphSubmission(mailbox, context).send(mail, to: recipients) }
         let acceptance = try await MailConnection.using(.smtp, of: mailbox, context) { [mail] in
             try await Submission($0, from: sender).send({ try sign(mail.encoded()) }, to: recipients)

@@ -13,8 +13,9 @@ package enum StaffMail {
     }
 
     static func send(_ notice: StaffNotice, from mailbox: String, _ services: Services) async throws {
+        // Every agent can read the sample's outbox, and a notice can hold a link that signs its recipient in.
         guard let account = try await ConfigurationStore<Mailbox>(services).document(mailbox, in: services.database),
-            account.canSend
+            account.canSend, !SampleOutbox.serves(account, services)
         else { throw MailSender.noServer }
         let context = ChannelContext(account, id: mailbox, services)
         let sender = MailSender(account, context)

@@ -58,6 +58,7 @@ struct StaticSite: Sendable {
     private func file(for path: String) -> String? {
         if path == "/widget-test" { return "/widget-test.html" }
         if path == "/demo/crm" { return servesDemo ? "/crm.html" : nil }
+        if path == "/demo/mail" { return servesDemo ? "/mail.html" : nil }
         if path == "/demo" || path.hasPrefix("/demo/") { return servesDemo ? "/demo.html" : nil }
         if path.hasPrefix("/assets/") || Self.rootFiles.contains(path) { return path }
         return path.hasPrefix("/api/") ? nil : "/index.html"
