@@ -48,8 +48,7 @@ extension ReferencePlayer {
         sequence += 1
         items[item].sequence = sequence
         items[item].isOffered = true
-        items[item].isPassedOn = isPassedOn
-        if !isPassedOn { ledger.offered(item, rules(of: item), items[item].media, at: now) }
+        ledger.offered(item, rules(of: item), items[item].media, at: now, isPassedOn: isPassedOn)
         standInLine(item)
     }
 
@@ -135,9 +134,7 @@ extension ReferencePlayer {
     mutating func abandon(_ item: Int) {
         withdraw(item)
         result.abandoned.append(.init(now, items[item].plan.id))
-        if !items[item].isPassedOn {
-            ledger.abandoned(rules(of: item), items[item].countedMedia, after: now - items[item].entered, at: now)
-        }
+        ledger.abandoned(item, rules(of: item), items[item].countedMedia, after: now - items[item].entered, at: now)
         end(item, .abandoned)
     }
 
@@ -193,7 +190,7 @@ extension ReferencePlayer {
             count > 0
         {
             if count < .max { answers.connectFailed[pair] = count - 1 }
-            if !items[item].isPassedOn { ledger.neverJoined(after: now - items[item].entered) }
+            ledger.neverJoined(item, after: now - items[item].entered)
             items[item].phase = .waiting
             items[item].excludedUntil[agents[agent].plan.id] = now + Self.exclusion
         } else {
@@ -209,9 +206,7 @@ extension ReferencePlayer {
         guard work.role == .owner else { return begin(work, at: agent) }
         items[item].phase = .talking
         items[item].isFront = false
-        if !items[item].isPassedOn {
-            ledger.answered(item, rules(of: item), items[item].countedMedia, after: now - items[item].entered, at: now)
-        }
+        ledger.answered(item, rules(of: item), items[item].countedMedia, after: now - items[item].entered, at: now)
         let dial = items[item].plan.dial.dropFirst(items[item].dialled).first
         let isCalled = items[item].media == .callback && !items[item].hasBeenAnswered
         // Called in vain, it comes back to its owner, if that one called.
@@ -316,15 +311,9 @@ extension ReferencePlayer {
                 connected(item, agent)
             } else {
                 leave(agent, work)
-                if items[item].isPassedOn {
-                    items[item].isPassedOn = false
-                    ledger.offered(item, rules(of: item), items[item].countedMedia, at: now)
-                } else {
-                    ledger.notReached(
-                        item, rules(of: item), items[item].countedMedia, after: it.begun - items[item].entered,
-                        at: it.begun
-                    )
-                }
+                ledger.notReached(
+                    item, rules(of: item), items[item].countedMedia, after: it.begun - items[item].entered, at: it.begun
+                )
                 let callback = rules(of: item).callback
                 if items[item].dialled >= callback.attempts { return end(item, .exhausted) }
                 items[item].phase = .scheduled(now + callback.gap)

@@ -97,6 +97,8 @@ extension ReferencePlayer {
         var arrivals: [Arrival] = []
         /// The queue entries whose wait has not ended, by item.
         private var entries: [Int: (queue: Scenario.Queue, media: MediaType)] = [:]
+        /// The items that were transferred to a colleague, which is no entry.
+        private var passedOn: Set<Int> = []
         var samples: [Sample] = []
         private var marks: [Mark] = []
         private var waits: [TimeSpan] = []
@@ -108,7 +110,11 @@ extension ReferencePlayer {
 
         static let shortAbandon = TimeSpan.seconds(5)
 
-        mutating func offered(_ item: Int, _ queue: Scenario.Queue, _ media: MediaType, at now: Instant) {
+        mutating func offered(
+            _ item: Int, _ queue: Scenario.Queue, _ media: MediaType, at now: Instant, isPassedOn: Bool = false
+        ) {
+            guard !isPassedOn else { return passedOn.formUnion([item]) }
+            passedOn.remove(item)
             counts.offered += 1
             left(item, at: now)
             entries[item] = (queue, media)
@@ -123,6 +129,7 @@ extension ReferencePlayer {
         mutating func answered(
             _ item: Int, _ queue: Scenario.Queue, _ media: MediaType, after wait: TimeSpan, at now: Instant
         ) {
+            guard !passedOn.contains(item) else { return }
             counts.answered += 1
             left(item, at: now)
             waits.append(wait)
@@ -136,6 +143,7 @@ extension ReferencePlayer {
         mutating func notReached(
             _ item: Int, _ queue: Scenario.Queue, _ media: MediaType, after wait: TimeSpan, at time: Instant
         ) {
+            guard !passedOn.contains(item) else { return offered(item, queue, media, at: time) }
             counts.answered -= 1
             entries[item] = (queue, media)
             let exit = marks.lastIndex { $0.kind == .left && $0.queue == queue.id && $0.at == time }
@@ -147,9 +155,14 @@ extension ReferencePlayer {
         }
 
         /// Somebody had answered, but not for long.
-        mutating func neverJoined(after wait: TimeSpan) { if wait > .zero { waits.append(wait) } }
+        mutating func neverJoined(_ item: Int, after wait: TimeSpan) {
+            if wait > .zero, !passedOn.contains(item) { waits.append(wait) }
+        }
 
-        mutating func abandoned(_ queue: Scenario.Queue, _ media: MediaType, after wait: TimeSpan, at now: Instant) {
+        mutating func abandoned(
+            _ item: Int, _ queue: Scenario.Queue, _ media: MediaType, after wait: TimeSpan, at now: Instant
+        ) {
+            guard !passedOn.contains(item) else { return }
             counts.abandoned += 1
             waits.append(wait)
             guard wait < Self.shortAbandon else { return }

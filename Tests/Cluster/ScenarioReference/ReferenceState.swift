@@ -57,8 +57,6 @@ extension ReferencePlayer {
         var number: String?
         /// Its queue has counted it.
         var isOffered = false
-        /// Its agent has transferred it to a colleague, which its queue does not count.
-        var isPassedOn = false
 
         init(_ plan: Scenario.Interaction) {
             self.plan = plan
