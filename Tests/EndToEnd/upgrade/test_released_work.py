@@ -96,7 +96,9 @@ def test_the_installation_gives_its_answers_and_its_waiting_work_continues(relea
         skipped = stack.state["changedByRestore"] if restored else []
         until_equal(lambda: stack.changed_answers("answers-at-clock.json", skipped), [])
         until_equal(lambda: stack.changed_answers(skipped=skipped), [])
-        assert [path for path in skipped if not stack.admin.request("GET", path).is_success] == []
+        # A backup has no score tables, which expire and are published again.
+        kept = [path for path in skipped if not path.endswith("/scores")]
+        assert [path for path in kept if not stack.admin.request("GET", path).is_success] == []
 
         assert mistakes_of_type(stack.admin) == []
         for kind, assert_it_continues in WORK.items():
