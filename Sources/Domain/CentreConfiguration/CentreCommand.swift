@@ -219,6 +219,8 @@ public enum CentreCommand: EntityCommand, Equatable {
     case locate(EntityID, pins: Bool)
     /// Stores the placements of those ids that have no shard yet. Since format 25.
     case place([CentreChange.What])
+    /// Adds a document of a backup, whose references may arrive later. Since format 26.
+    case restore(CentreChange.What, ChangeAuthor)
 
     /// Returns the command that writes a document, with its author if the cluster's format can carry one.
     public static func put(
@@ -276,6 +278,11 @@ public enum CentreCommand: EntityCommand, Equatable {
             writer.require(.v25)
             writer.write(UInt8(9))
             writer.write(placements)
+        case .restore(let what, let author):
+            writer.require(.v26)
+            writer.write(UInt8(10))
+            writer.write(what)
+            writer.write(author)
         }
     }
 
@@ -290,6 +297,7 @@ public enum CentreCommand: EntityCommand, Equatable {
         case 7: self = .reviewRuleData(try reader.readString(), stored: try reader.readInstant())
         case 8: self = .locate(try reader.read(), pins: try reader.readFlag())
         case 9: self = .place(try reader.readList(limit: CentreState.batchLimit))
+        case 10: self = .restore(try reader.read(), try reader.read())
         case let tag: throw .unknownTag("centre command", Int(tag))
         }
     }

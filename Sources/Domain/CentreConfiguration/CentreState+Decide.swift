@@ -7,6 +7,7 @@ extension CentreState {
         switch command {
         case .put(let what, let expected): put(what, expected: expected, by: nil, in: context)
         case .attributedPut(let what, let expected, let author): put(what, expected: expected, by: author, in: context)
+        case .restore(let what, let author): put(what, expected: 0, by: author, isRestored: true, in: context)
         case .batch(let changes, let author): batch(changes, by: author, in: context)
         case .changes(let since): Decision(changes(since: since))
         case .reviewRuleData(let key, let stored): reviewRuleData(key, stored: stored)
@@ -17,14 +18,15 @@ extension CentreState {
     }
 
     private func put(
-        _ what: CentreChange.What, expected: UInt64?, by author: ChangeAuthor?, in context: DecisionContext
+        _ what: CentreChange.What, expected: UInt64?, by author: ChangeAuthor?, isRestored: Bool = false,
+        in context: DecisionContext
     ) -> Decision<CentreState> {
         let now = context.now
         let current = currentVersion(of: what)
         if let expected, expected != current ?? 0 { return Decision(.versionMismatch(current: current ?? 0)) }
         let removes = what.isRemoval
         if removes && current == nil { return Decision(.unknown) }
-        let broken = violations(of: what)
+        let broken = isRestored ? conflicts(withRestored: what) : violations(of: what)
         guard broken.isEmpty else { return Decision(.refused(Array(broken.prefix(100)))) }
         if let current, isUnchanged(what) { return Decision(.stored(version: current, created: false)) }
         let change = CentreChange(version: nextVersion(at: now), what: what)
@@ -121,7 +123,8 @@ extension CentreState {
         case .wrapUpCode(let id, nil):
             return queues.filter { $0.value.document.wrapUpCodes.contains(id) }.map(\.key).sorted()
                 .prefix(20).map { .init("", "queue \($0) names it") }
-        case .utilization, .organization, .eventType, .wrapUpCode, .worktype, .workbin: return []
+        case .organization(let settings): return lines(sharingAnAddressIn: settings.country)
+        case .utilization, .eventType, .wrapUpCode, .worktype, .workbin: return []
         case .placement: return [.init("", "only the cluster chooses the shard of a queue or agent")]
         case .rules(let id, let record): return brokenReferences(of: id, record)
         case .schedule(let id, let document): return document == nil ? lines(openBy: id) + queues(callingBy: id) : []
@@ -143,7 +146,7 @@ extension CentreState {
         }
     }
 
-    private func agents(sharing subject: String?, with id: AgentID) -> [CentreReply.Reference] {
+    func agents(sharing subject: String?, with id: AgentID) -> [CentreReply.Reference] {
         guard let subject else { return [] }
         return indexes.agentsOfSubject[subject].filter { $0 != id }
             .map { .init("/subject", "is already the subject of agent \($0)") }
@@ -175,12 +178,8 @@ extension CentreState {
         if let schedule = settings.callback.schedule, schedules[schedule] == nil {
             missing.append(.init("/callback/hours", "there is no schedule \"\(schedule)\""))
         }
-        if case .queue(let name) = settings.overflow?.action {
-            missing += queue(name, "/overflow/queue")
-            if let path = overflowCycle(to: id, from: name) {
-                missing.append(.init("/overflow/queue", "leads back here: \(path.joined(separator: ", then "))"))
-            }
-        }
+        if case .queue(let name) = settings.overflow?.action { missing += queue(name, "/overflow/queue") }
+        missing += overflowCycle(of: settings, id)
         if settings.routing.method.groups.count > QueueSettings.groupLimit {
             missing.append(.init("/routing", "names more than \(QueueSettings.groupLimit) groups"))
         }
@@ -199,16 +198,17 @@ extension CentreState {
         return missing
     }
 
-    /// Returns the chain of queues through which an overflow into `first` would return to `id`, or nil if it does not.
-    private func overflowCycle(to id: QueueID, from first: QueueID) -> [String]? {
+    /// Reports the chain of queues through which a queue's overflow would return to it.
+    func overflowCycle(of settings: QueueSettings, _ id: QueueID) -> [CentreReply.Reference] {
+        guard case .queue(let first) = settings.overflow?.action else { return [] }
         var path = [first]
         while let last = path.last, last != id {
             guard case .queue(let next) = queues[last]?.document.overflow?.action, !path.contains(next) else {
-                return nil
+                return []
             }
             path.append(next)
         }
-        return path.map(\.key)
+        return [.init("/overflow/queue", "leads back here: \(path.map(\.key).joined(separator: ", then "))")]
     }
 
     /// Reports the queues whose effective settings, with members and groups, would be too large for one log entry.

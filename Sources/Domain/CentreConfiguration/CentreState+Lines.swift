@@ -58,9 +58,9 @@ extension CentreState {
         if let language = line.language, self.skills[language]?.document.isLanguage != true {
             missing.append(.init("/language", "there is no skill \"\(language)\" of kind language"))
         }
-        let addresses = comparableAddresses(of: line)
+        let addresses = comparableAddresses(of: line, in: country())
         for (other, versioned) in serviceLines.sorted(by: { $0.key < $1.key }) where other != id && !addresses.isEmpty {
-            let taken = Set(comparableAddresses(of: versioned.document))
+            let taken = Set(comparableAddresses(of: versioned.document, in: country()))
             for (index, address) in addresses.enumerated() where taken.contains(address) {
                 missing.append(.init("/addresses/\(index)", "belongs to the service line \(other)"))
             }
@@ -68,11 +68,24 @@ extension CentreState {
         return missing
     }
 
-    private func comparableAddresses(of line: ServiceLine) -> [String] {
+    /// Reports the lines whose numbers become the same if the organization is in this country.
+    func lines(sharingAnAddressIn country: String?) -> [CentreReply.Reference] {
+        var owners: [String: String] = [:]
+        var shared: [CentreReply.Reference] = []
+        for (id, line) in serviceLines.sorted(by: { $0.key < $1.key }) {
+            for address in comparableAddresses(of: line.document, in: country) {
+                guard let other = owners.updateValue(id, forKey: address), other != id else { continue }
+                shared.append(.init("/country", "gives the service lines \(other) and \(id) the number \(address)"))
+            }
+        }
+        return shared
+    }
+
+    private func comparableAddresses(of line: ServiceLine, in country: String?) -> [String] {
         line.addresses.map { address in
             // SIP addresses with the same user can differ in their host.
             if address.contains("@") { return address.lowercased() }
-            return (try? PhoneNumber(address, country: line.country ?? country()))?.e164 ?? address
+            return (try? PhoneNumber(address, country: line.country ?? country))?.e164 ?? address
         }
     }
 

@@ -36,7 +36,7 @@ public struct BackupWriter: Sendable {
         switch record.kind {
         case .document:
             guard let what = try? CentreChange.What(decoding: record.content) else { return Self.unreadable }
-            switch try await system.centre.put(what, expected: 0, by: author) {
+            switch try await system.centre.restore(what, by: author) {
             case .stored: return .restored
             case .versionMismatch: return .known
             case .refused(let references):

@@ -159,6 +159,8 @@ extension GoldenBytes {
           080303616e6e01
         centre command place
           0901110303616e6e0500000001016e
+        centre command restore
+          0a010173000161016e0000
         centre reply done
           00
         centre reply stored

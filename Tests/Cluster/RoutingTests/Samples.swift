@@ -385,7 +385,7 @@ enum Samples {
         + [
             CentreCommand.batch([CentreChange(version: 3, what: .skill("s", nil))], .init(subject: "a", node: "n")),
             CentreCommand.reviewRuleData("k", stored: time), CentreCommand.locate(ann.entity, pins: true),
-            CentreCommand.place(placements),
+            CentreCommand.place(placements), CentreCommand.restore(.skill("s", nil), .init(subject: "a", node: "n")),
         ]
     static let centreReplies: [CentreReply] = [
         .done, .stored(version: 7, created: true), .removed, .unknown, .versionMismatch(current: 7),

@@ -49,6 +49,11 @@ package struct RoutingNames: Sendable {
         }
     }
 
+    private struct Agent {
+        var division: String
+        var queues: Set<String>
+    }
+
     /// The fields that need version floor 3 in a transfer.
     private static let newerFields = ["preferredAgents", "excludedAgents", "routing", "label", "contactClass"]
     /// The fields without which the work still reaches its queue.
@@ -84,7 +89,7 @@ package struct RoutingNames: Sendable {
     package func resolve(_ body: JSONValue, division: String?) async -> Resolution {
         var resolution = Resolution(body: body)
         if !body.items(at: "skills").isEmpty || body["language"] != nil {
-            let skills = try? await withTimeLimit(Self.timeLimit) { try await allSkills() }
+            let skills = try? await withTimeLimit(Self.timeLimit) { try await plannedSkills() }
             resolution.replaceItems(of: "skills", key: "skill") { Self.id(ofSkill: $0, among: skills) }
             resolution.replace("language") { Self.id(ofSkill: $0, among: skills?.filter { $0.kind == "language" }) }
         }
@@ -97,13 +102,13 @@ package struct RoutingNames: Sendable {
         let agents = await agents(Set(names.filter(\.isIdentifier) + users.values))
         func find(_ name: String) -> String? {
             guard let agents else { return users[name] ?? (name.isIdentifier ? name : nil) }
-            return agents[name]?.id ?? users[name].flatMap { agents[$0]?.id }
+            return [name, users[name]].compactMap(\.self).first { agents[$0] != nil }
         }
         func findOwn(_ name: String) -> String? {
             guard let division else { return find(name) }
-            guard let agent = find(name).flatMap({ agents?[$0] }) else { return nil }
+            guard let id = find(name), let agent = agents?[id] else { return nil }
             let isMember = agent.queues.contains(body.string(at: "queue") ?? "")
-            return isMember || ["", division].contains(agent.division) ? agent.id : nil
+            return isMember || ["", division].contains(agent.division) ? id : nil
         }
         resolution.replaceItems(of: "preferredAgents", key: "agent", find)
         resolution.replaceItems(of: "excludedAgents", key: nil, find)
@@ -136,6 +141,15 @@ package struct RoutingNames: Sendable {
         return matches.count == 1 ? matches[0].id : nil
     }
 
+    /// Returns the skills as the current batch, if there is one, will leave them.
+    private func plannedSkills() async throws -> [DocumentSummary] {
+        let planned = services.activity.cluster.plannedDocuments(of: "skills")
+        let written = try planned.compactMap { id, document in
+            try document.map { try TandemJSON.decode(DocumentSummary.self, from: $0.setting("id", to: .text(id)).encoded) }
+        }
+        return try await allSkills().filter { planned[$0.id] == nil } + written
+    }
+
     private func allSkills() async throws -> [DocumentSummary] {
         try await skillLists.value(for: true, services) { [cluster = services.activity.cluster] in
             var skills: [DocumentSummary] = []
@@ -150,10 +164,23 @@ package struct RoutingNames: Sendable {
         }
     }
 
-    private func agents(_ ids: Set<String>) async -> [String: AgentActivity]? {
-        let found = try? await withTimeLimit(Self.timeLimit) {
-            try await services.activity.cluster.agentActivity(ids: ids.sorted())
+    /// Returns those that exist, as the current batch will leave them.
+    private func agents(_ ids: Set<String>) async -> [String: Agent]? {
+        let cluster = services.activity.cluster
+        let found = try? await withTimeLimit(Self.timeLimit) { try await cluster.agentActivity(ids: ids.sorted()) }
+        guard let found else { return nil }
+        var agents: [String: Agent] = [:]
+        for agent in found { agents[agent.id] = Agent(division: agent.division, queues: Set(agent.queues)) }
+        for (id, document) in cluster.plannedDocuments(of: "agents") where ids.contains(id) {
+            let queues = agents[id]?.queues ?? []
+            agents[id] = document.map { Agent(division: $0.string(at: "division") ?? "", queues: queues) }
         }
-        return found.map { Dictionary($0.map { ($0.id, $0) }) { first, _ in first } }
+        for (queue, document) in cluster.plannedDocuments(of: "members") {
+            for id in agents.keys { agents[id]?.queues.remove(queue) }
+            for member in document?.items(at: "agents") ?? [] {
+                agents[member.text ?? member.string(at: "agent") ?? ""]?.queues.insert(queue)
+            }
+        }
+        return agents
     }
 }

@@ -91,7 +91,9 @@ struct BackupRestore: AsyncParsableCommand {
         from file: String, _ backup: VerifiedBackup
     ) async throws -> [(record: String, reason: String)] {
         var run = RestoreRun(keys: backup.keys, client: try options.client())
-        for kind in RestoreRun.kinds {
+        for record in backup.documents { try await run.take(record) }
+        try await run.finish(RestoreRun.kinds[0])
+        for kind in RestoreRun.kinds.dropFirst() {
             try await BackupFile.read(file, .records, identity: encryption.identity) { record in
                 if record["kind"]?.shown == kind { try await run.take(record) }
             }

@@ -9,6 +9,8 @@ struct VerifiedBackup {
     /// The newest format of its files.
     let format: UInt32
     let records: Int
+    /// The last version of each. A document that changed during the backup is in the file more than once.
+    let documents: [JSONValue]
     /// By ``RestoreRun/holder(of:)``.
     let keys: [String: JSONValue]
     let digests: ErasureDigests
@@ -28,7 +30,11 @@ struct VerifiedBackup {
             redactions.take(record)
         }
         var records = 0
-        header = try await BackupFile.read(file, .records, identity: identity) { _ in records += 1 }
+        var documents: [String: (position: Int, record: JSONValue)] = [:]
+        header = try await BackupFile.read(file, .records, identity: identity) { record in
+            records += 1
+            if record["kind"]?.shown == RestoreRun.kinds[0] { documents[record["id"]?.shown ?? ""] = (records, record) }
+        }
         guard header.cluster == keysHeader.cluster else {
             throw CommandFailure(
                 .failed, "\(keyFile) has no keys for \(file), which is of another cluster; nothing was done.")
@@ -46,6 +52,7 @@ struct VerifiedBackup {
         let ofRedactions = redactions.records.isEmpty ? 0 : FormatVersion.v25.rawValue
         format = max(header.format, keysHeader.format, ofRedactions)
         self.records = records
+        self.documents = documents.values.sorted { $0.position < $1.position }.map(\.record)
         self.keys = keys
         self.digests = digests
         self.redactions = redactions

@@ -22,6 +22,14 @@ public distributed actor Centre: EntityActor {
         try await send(.batch(changes, author))
     }
 
+    /// Adds a document of a backup, unless there is one with its id. Below format 26 its references must exist.
+    public distributed func restore(_ document: CentreChange.What, by author: ChangeAuthor) async throws -> CentreReply
+    {
+        let format = actorSystem.node.format
+        return try await send(
+            format >= .v26 ? .restore(document, author) : .put(document, expected: 0, by: author, in: format))
+    }
+
     /// Stores the placements of those ids that have no shard yet. Needs format 25.
     public distributed func place(_ placements: [CentreChange.What]) async throws {
         guard try await send(.place(placements)) == .done else { throw CallError.unexpectedReply }

@@ -30,6 +30,12 @@ extension TandemClient {
         PendingBatch.current?.clusterResults.values.filter { $0.outcome != .unchanged } ?? []
     }
 
+    /// Returns the documents that the current batch writes, and nil for those that it deletes.
+    package func plannedDocuments(of kind: String) -> [String: JSONValue?] {
+        let changes = plannedChanges.filter { $0.kind == kind && $0.outcome != .refused }
+        return Dictionary(changes.map { ($0.id, $0.document) }) { first, _ in first }
+    }
+
     /// Reads one of the cluster's configuration documents to check a reference; `nil` if there is none.
     ///
     /// During a batch it returns the document as the batch will leave it, and an empty one for a refused entry.

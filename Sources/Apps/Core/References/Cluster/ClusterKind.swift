@@ -89,11 +89,3 @@ struct ClusterKind: ReferenceSource {
         return DocumentOutline(kind.id, id, document: document, references: references)
     }
 }
-
-extension TandemClient {
-    /// Returns the documents that the current batch writes, and nil for those that it deletes.
-    func plannedDocuments(of kind: String) -> [String: JSONValue?] {
-        let changes = plannedChanges.filter { $0.kind == kind && $0.outcome != .refused }
-        return Dictionary(changes.map { ($0.id, $0.document) }) { first, _ in first }
-    }
-}
