@@ -68,6 +68,8 @@ def _contents(machine: Machine) -> dict[str, bytes]:
     # machine.conf comes first, because `check_owner` needs it after an interrupted copy.
     paths = [machine.folder / "machine.conf", *machine.folder.glob("[!.]*")]
     files = {path.name: path.read_bytes() for path in paths if path.name not in ("database", "voice")}
+    if machine.has("nginx.conf"):
+        files["nginx.conf"] = nginx.without_error_logs(files["nginx.conf"].decode()).encode()
     if (machine.shares_instance or machine.carries_calls) and machine.has("apps.yaml"):
         settings = machine.applications()
         listed = settings.values.get("trustedProxies", [])

@@ -34,6 +34,15 @@ def with_raised_limits(text: str) -> str:
     return text
 
 
+def without_error_logs(site: str) -> str:
+    """Returns a site whose servers log no errors, unless they choose a log. An error has its request's query string."""
+    parts = re.split(r"(?m)^(?=[ \t]*server\s*\{)", site)
+    for index, server in enumerate(parts[1:], 1):
+        if not re.search(r"(?m)^[^#\n]*\berror_log\s", server):
+            parts[index] = server.replace("{", "{\n    error_log /dev/null;", 1)
+    return "".join(parts)
+
+
 def activate() -> None:
     run("ln", "-sfn", ETC / "nginx.conf", "/etc/nginx/conf.d/tandem.conf")
     before = MAIN.read_text()

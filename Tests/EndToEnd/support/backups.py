@@ -7,6 +7,8 @@ from support.processes import program
 
 def run_backup(stack, folder, *arguments, status=0, server=None):
     options = ["--server", server or stack.url, "--token-file", stack.directory / "tokens.json"]
+    if arguments[0] in ("create", "keys") and "--identity" not in arguments:
+        options.append("--unencrypted")
     command = [program("tandemctl"), "backup", *arguments, *options]
     result = subprocess.run(command, cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     assert result.returncode == status, result.stdout

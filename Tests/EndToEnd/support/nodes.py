@@ -113,6 +113,7 @@ class Nodes:
         token = sign_token(self.directory, "test", ["admin"], ["*"])
         (self.directory / "tokens.json").write_text(json.dumps({"admin": token}))
         server = ["--server", self.apis["n1"].url, "--token-file", "tokens.json", *options]
+        server += ["--unencrypted"] * (verb == "create")
         self.tandemctl("backup", verb, str(folder / "backup.jsonl"), "--keys", str(folder / "keys.jsonl"), *server)
 
     def tandemctl(self, *arguments: str) -> str:

@@ -65,7 +65,7 @@ def assert_backlog_is_offered(nodes):
 
 
 def backup_header(nodes):
-    nodes.control("backup", "create", "new.jsonl", "--keys", "new-keys.jsonl")
+    nodes.control("backup", "create", "new.jsonl", "--keys", "new-keys.jsonl", "--unencrypted")
     return json.loads((nodes.directory / "new.jsonl").read_text().splitlines()[0])
 
 

@@ -145,7 +145,9 @@ package struct RoutingNames: Sendable {
     private func plannedSkills() async throws -> [DocumentSummary] {
         let planned = services.activity.cluster.plannedDocuments(of: "skills")
         let written = try planned.compactMap { id, document in
-            try document.map { try TandemJSON.decode(DocumentSummary.self, from: $0.setting("id", to: .text(id)).encoded) }
+            try document.map {
+                try TandemJSON.decode(DocumentSummary.self, from: $0.setting("id", to: .text(id)).encoded)
+            }
         }
         return try await allSkills().filter { planned[$0.id] == nil } + written
     }

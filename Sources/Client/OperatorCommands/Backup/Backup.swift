@@ -7,8 +7,7 @@ struct Backup: AsyncParsableCommand {
         abstract: "Back up and restore the cluster, the database and the files.",
         discussion: """
             FILE holds the cluster's configuration, customers and conversations, with personal data encrypted. \
-            FILE.applications holds the applications' database and files; only --identity encrypts it. \
-            A separate key file opens all \
+            FILE.applications holds the applications' database and files. A separate key file opens all \
             backups and omits erased customers, so keep only the newest one. An erasure is done once it has been rewritten.
             """,
         subcommands: [
@@ -26,7 +25,7 @@ struct BackupCreate: AsyncParsableCommand {
     @Argument(help: "The file to write, in place of one that is there.", completion: .file()) var file: String
     @Option(help: "The file of keys for all backups, which is written anew.", completion: .file()) var keys: String
     @Flag(help: "Leave out the applications' database and files.") var clusterOnly = false
-    @OptionGroup var encryption: EncryptionOptions
+    @OptionGroup var encryption: WritingOptions
     @OptionGroup var options: ServerOptions
 
     func run() async throws {
@@ -40,8 +39,7 @@ struct BackupCreate: AsyncParsableCommand {
         )
         let gaps = try BackupGaps(beside: file).failure(for: file, at: time)
         if written.hasApplications {
-            let warning = encryption.identity == nil ? " It is not encrypted." : ""
-            Console.say("\(file)\(ApplicationBackup.suffix) has the database and files.\(warning)")
+            Console.say("\(file)\(ApplicationBackup.suffix) has the database and files.")
             // The backup is complete even if the server, such as an older release, does not record it.
             try? await BackupResult(name: BackupResult.manual, newest: (file, time), error: gaps).record(
                 with: writer.client)
@@ -59,7 +57,7 @@ struct BackupKeys: AsyncParsableCommand {
         discussion: "Erasures are in the state awaitingBackup until then.")
 
     @Argument(help: "The file of keys for all backups.", completion: .file()) var file: String
-    @OptionGroup var encryption: EncryptionOptions
+    @OptionGroup var encryption: WritingOptions
     @OptionGroup var options: ServerOptions
 
     func run() async throws {

@@ -36,3 +36,21 @@ struct EncryptionOptions: ParsableArguments {
         completion: .file())
     var identity: String?
 }
+
+/// The options of a command that writes a backup's files.
+struct WritingOptions: ParsableArguments {
+    @OptionGroup private var encryption: EncryptionOptions
+    @Flag(help: "Write the files without encryption. Anyone who can read them can read all customers' data.")
+    private var unencrypted = false
+
+    var identity: String? { encryption.identity }
+
+    func validate() throws {
+        if unencrypted, identity != nil { throw ValidationError("Choose --identity or --unencrypted.") }
+        guard unencrypted || identity != nil else {
+            throw ValidationError(
+                "The files open all customers' data. Encrypt them with --identity, such as /etc/tandem/backup.key or a "
+                    + "key from age-keygen, or add --unencrypted. Nothing was written.")
+        }
+    }
+}

@@ -18,13 +18,15 @@ struct ProxySite {
         }
 
         # Without query strings, which can hold phone numbers, mail addresses and sign-in codes.
-        log_format tandem '$remote_addr [$time_iso8601] "$request_method $uri" $status $body_bytes_sent $request_time';
+        log_format tandem '$remote_addr [$time_iso8601] "$request_method $uri" $status $body_bytes_sent $request_time'
+            ' "$upstream_addr" "$upstream_status"';
 
         server {
             listen 80;
             listen [::]:80;
             server_name \(plan.publicHost.inURL);
             access_log off;
+            error_log /dev/null;
             return 308 \(plan.url)$request_uri;
         }
 
@@ -38,6 +40,8 @@ struct ProxySite {
             ssl_ciphers ECDHE+AESGCM:ECDHE+CHACHA20;
             ssl_session_cache shared:tandem:10m;
             access_log /var/log/nginx/tandem.log tandem;
+            # nginx adds the query string to every error of a request. The access log shows a failed upstream.
+            error_log /dev/null;
 
             client_max_body_size 48m;
             # An identity provider's token can have 32 KiB.

@@ -26,7 +26,8 @@ import Testing
         let (backupKey, chatKey) = try await plantChat(linkedTo: customer, centre)
         try await fillArchive(of: customer, saying: Self.secret)
         let bystander = try await centre.get("integration", "POST", "/customers", ["name": .text(Self.bystander)])
-        _ = try await cluster.control("backup", "create", "before.jsonl", "--keys", "keys.jsonl", of: Self.nodes)
+        _ = try await cluster.control(
+            "backup", "create", "before.jsonl", "--keys", "keys.jsonl", "--unencrypted", of: Self.nodes)
         let keys = try [customer, merged].map { try cluster.key(of: $0, in: "keys.jsonl") } + [backupKey]
         let keptKey = try cluster.key(of: try #require(bystander["id"]?.text), in: "keys.jsonl")
         let traces = keys + [chatKey, Data(Self.secret.utf8), Data(Self.number.utf8)]
@@ -68,7 +69,8 @@ import Testing
         try await cluster.startAndWait("n3")
         try await centre.wait("disks forget", operation, within: .seconds(60)) { $0["state"] == "awaitingBackup" }
         #expect(try cluster.backup("keys.jsonl", holdsAnyOf: keys))
-        _ = try await cluster.control("backup", "create", "after.jsonl", "--keys", "keys.jsonl", of: Self.nodes)
+        _ = try await cluster.control(
+            "backup", "create", "after.jsonl", "--keys", "keys.jsonl", "--unencrypted", of: Self.nodes)
         #expect(try await centre.get("compliance", "GET", operation)["state"] == "done")
         for file in ["early.jsonl", "before.jsonl", "after.jsonl", "keys.jsonl"] {
             #expect(try !cluster.backup(file, holdsAnyOf: traces), "\(file)")
@@ -142,7 +144,8 @@ import Testing
     private func plantChat(linkedTo customer: String, _ centre: Centre) async throws -> (Data, Data) {
         let chat = try await centre.call("later", ["mediaType": "chat"])
         try await centre.say(Self.card, in: chat)
-        _ = try await cluster.control("backup", "create", "early.jsonl", "--keys", "keys.jsonl", of: Self.nodes)
+        _ = try await cluster.control(
+            "backup", "create", "early.jsonl", "--keys", "keys.jsonl", "--unencrypted", of: Self.nodes)
         try await centre.get("integration", "PUT", "/conversations/\(chat)/customer", ["customer": .text(customer)])
         try await centre.get("integration", "POST", "/conversations/\(chat)/abandon")
         let key = try cluster.key(of: chat, in: "keys.jsonl")

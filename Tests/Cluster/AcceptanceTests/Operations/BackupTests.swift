@@ -59,7 +59,8 @@ import Testing
         let (linked, other) = (
             try await chat(saying: Self.forgotten, centre), try await chat(saying: Self.kept, centre)
         )
-        _ = try await cluster.control("backup", "create", "backup.jsonl", "--keys", "keys.jsonl", of: ["n1"])
+        _ = try await cluster.control(
+            "backup", "create", "backup.jsonl", "--keys", "keys.jsonl", "--unencrypted", of: ["n1"])
         let keys = try [mentioning, linked].map { try cluster.key(of: $0, in: "keys.jsonl") }
         let keptKey = try cluster.key(of: other, in: "keys.jsonl")
 
@@ -69,7 +70,7 @@ import Testing
             $0["items"]?.list.count == 1
         }
         let erasure = try await centre.get("compliance", "DELETE", "/customers/\(customer)")
-        _ = try await cluster.control("backup", "keys", "keys.jsonl", of: ["n1"])
+        _ = try await cluster.control("backup", "keys", "keys.jsonl", "--unencrypted", of: ["n1"])
         try await centre.get("integration", "PUT", "/conversations/\(linked)/customer", ["customer": .text(customer)])
         try await centre.wait("the journey has it", "/customers/\(customer)/journey?types=customerStartEvent") {
             $0["items"]?.list.count == 1
@@ -79,7 +80,7 @@ import Testing
         try await centre.wait("the node has forgotten", operation) { $0["state"] == "awaitingBackup" }
         #expect(try cluster.backup("keys.jsonl", holdsAnyOf: keys))
 
-        _ = try await cluster.control("backup", "keys", "keys.jsonl", of: ["n1"])
+        _ = try await cluster.control("backup", "keys", "keys.jsonl", "--unencrypted", of: ["n1"])
         #expect(try await centre.get("compliance", "GET", operation)["state"] == "done")
         #expect(try !cluster.backup("keys.jsonl", holdsAnyOf: keys))
         #expect(try cluster.key(of: other, in: "keys.jsonl") == keptKey)
@@ -102,7 +103,8 @@ import Testing
         let (linked, other) = (
             try await chat(saying: Self.forgotten, centre), try await chat(saying: Self.kept, centre)
         )
-        let told = try await cluster.control("backup", "create", "backup.jsonl", "--keys", "keys.jsonl", of: ["n1"])
+        let told = try await cluster.control(
+            "backup", "create", "backup.jsonl", "--keys", "keys.jsonl", "--unencrypted", of: ["n1"])
         #expect(told.contains("the keys of 6 customers and anonymous conversations"), "\(told)")
         #expect(try cluster.backup("backup.jsonl", holdsAnyOf: [Data(Self.document.utf8)]), "the queue can be read")
         #expect(try !cluster.backup("backup.jsonl", holdsAnyOf: [Data(Self.forgotten.utf8)]), "it is sealed")
@@ -113,7 +115,8 @@ import Testing
         try await centre.wait("the journey has it", "/customers/\(there.customer)/journey?types=customerStartEvent") {
             $0["items"]?.list.count == 2
         }
-        _ = try await cluster.control("backup", "create", "newer.jsonl", "--keys", "keys.jsonl", of: ["n1"])
+        _ = try await cluster.control(
+            "backup", "create", "newer.jsonl", "--keys", "keys.jsonl", "--unencrypted", of: ["n1"])
 
         // It was nobody's in both backups.
         try await centre.get(
@@ -129,7 +132,7 @@ import Testing
         #expect(
             try await centre.ask("admin", "GET", "/customers/\(gone.customer)").status == 404, "though with its key")
         #expect(try await centre.transcript(of: linked) == [])
-        _ = try await cluster.control("backup", "keys", "keys.jsonl", of: ["n1"])
+        _ = try await cluster.control("backup", "keys", "keys.jsonl", "--unencrypted", of: ["n1"])
         #expect(try await centre.get("compliance", "GET", operation)["state"] == "done")
         #expect(try cluster.files(in: "keys.jsonl", holding: gone.customer).isEmpty)
         #expect(try !cluster.files(in: "keys.jsonl", holding: there.customer).isEmpty)
@@ -139,7 +142,7 @@ import Testing
         try cluster.wipe(Self.data)
         centre = try await self.centre()
         #expect(try await centre.ask("admin", "GET", "/queues/line").status == 404, "nothing is left")
-        let refused = try await cluster.ask(["n1"], "backup", "keys", "keys.jsonl")
+        let refused = try await cluster.ask(["n1"], "backup", "keys", "keys.jsonl", "--unencrypted")
         #expect(refused.code == 1 && refused.complaints.contains("another cluster"), "the keys outlive the cluster")
         // Nothing is there twice where somebody does it twice.
         for _ in 1...2 { _ = try await cluster.control(words, of: ["n1"]) }

@@ -88,7 +88,7 @@ def test_a_restore_leaves_campaigns_off_and_sends_no_message_that_waited(site, t
             single = Notification(smsc, numbers[2])
             until(lambda: single.read()["placed"], "the first try")
             until_equal(lambda: [attempt["placed"] for attempt in campaign.attempts()], [True, True])
-            backup(old, "create")
+            backup(old, "create", "--unencrypted")
         single.expect("delivered")
         campaign.wait_results(delivered=2)
         account = centre.admin.get(path := f"/{smsc.kind}/{smsc.id}")

@@ -47,3 +47,10 @@ def test_a_file_that_cannot_be_edited_safely_is_named(load, tmp_path, text):
 def test_the_limits_of_nginx_are_raised_once_and_never_lowered(load, before, after):
     raised = load("nginx").with_raised_limits
     assert raised(raised(before)) == raised(before) == f"worker_rlimit_nofile 60000;\n{after}"
+
+
+def test_each_server_of_a_site_loses_its_error_log_unless_it_has_chosen_one(load):
+    upstream, chosen = "upstream a {\n    server b:1;\n}\n", "server {\n    error_log /var/log/own.log;\n}\n"
+    private = load("nginx").without_error_logs
+    site = private(upstream + "server {\n    # error_log x;\n}\n" + chosen)
+    assert site == private(site) == upstream + "server {\n    error_log /dev/null;\n    # error_log x;\n}\n" + chosen
