@@ -179,7 +179,7 @@ package struct RoutingNames: Sendable {
         }
         for (queue, document) in cluster.plannedDocuments(of: "members") {
             for id in agents.keys { agents[id]?.queues.remove(queue) }
-            for member in document?.items(at: "agents") ?? [] {
+            for member in document?.items(at: "items") ?? [] {
                 agents[member.text ?? member.string(at: "agent") ?? ""]?.queues.insert(queue)
             }
         }
