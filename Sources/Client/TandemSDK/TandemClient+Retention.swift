@@ -44,6 +44,12 @@ extension TandemClient {
         let _: Empty = try Self.decode(try await send(isProtected ? "PUT" : "DELETE", target))
     }
 
+    /// Keeps a conversation past its period for a policy, or ends that. Needs version floor 4.
+    public func setRetention(_ isRetained: Bool, ofConversation id: String) async throws {
+        let target = Self.target(["conversations", id, "retention"])
+        let _: Empty = try Self.decode(try await send(isRetained ? "PUT" : "DELETE", target))
+    }
+
     /// Returns the number to read before sending all protections, for ``confirmProtections(revision:)``.
     public func protectionRevision() async throws -> Int {
         let transfer: ProtectionTransfer = try await get(["legal-holds", "protections"])

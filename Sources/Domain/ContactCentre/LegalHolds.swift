@@ -24,11 +24,13 @@ public struct LegalHolds: Sendable {
         customers = held.sorted()
     }
 
-    /// Covers the customers' journeys, keys, audit trails, conversations and work items, and protected conversations.
+    /// Covers the customers' journeys, keys, audit trails, conversations and work items, and the conversations that
+    /// are protected or that a policy keeps.
     public func permit(for periods: RetentionPeriods) async throws -> RetentionPermit {
         let entities = customers.flatMap { [$0.entity, DataKeysState.id(of: $0), AuditState.id(of: $0)] }
         let anonymous = try await anonymousConversations().map(\.entity)
-        return RetentionPermit(asOf: asOf, periods: periods, except: Set(entities + anonymous), terms: terms)
+        return RetentionPermit(
+            asOf: asOf, periods: periods, except: Set(entities + anonymous), terms: terms + [.retained])
     }
 
     /// Returns the first ids after `after` of the conversations and work items that retention keeps.

@@ -96,6 +96,7 @@ package struct ConversationTurn {
         case .unlink(let customer, let names): return unlink(from: customer, dropping: names)
         case .addTask(let task, let customer): return addTask(task, startedWith: customer)
         case .protect(let isProtected): return protect(isProtected)
+        case .retain(let isRetained): return retain(isRetained)
         case .erase(let customer): return erase(of: customer)
         case .recovered(let shard): recovered(shard)
         case .copy: return state.copy

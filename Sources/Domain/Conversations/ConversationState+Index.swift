@@ -14,6 +14,8 @@ extension IndexTerm {
     public static let openCallback = IndexTerm("open callback")
     /// Exempt from retention.
     public static let protected = IndexTerm("protected")
+    /// Kept by a policy.
+    public static let retained = IndexTerm("retained")
     public static let redacted = IndexTerm("redacted")
 
     public static func queue(_ id: QueueID) -> IndexTerm { IndexTerm("queue", id.key) }
@@ -50,6 +52,7 @@ extension ConversationState {
         if work.snooze != nil { terms.append(.snoozed) }
         if transcript?.redactions.isEmpty == false { terms.append(.redacted) }
         if work.isProtected { terms.append(.protected) }
+        if work.isRetained { terms.append(.retained) }
         if let customer = work.identification.customer { terms.append(.customer(customer)) }
         if let name = work.externalID { terms.append(.externalID(name)) }
         let agents = segments.map(\.agent) + [owner?.agent, work.outboundBy, work.snooze?.agent].compactMap(\.self)

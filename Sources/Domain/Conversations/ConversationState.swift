@@ -129,6 +129,7 @@ public struct ConversationState: Entity, Equatable {
         case .restored(let state): self = restored(from: state) ?? self
         case .reopened(var work):
             work.isProtected = self.work?.isProtected ?? false
+            work.isRetained = self.work?.isRetained ?? false
             work.tasks = self.work?.tasks ?? []
             self.work = work
             ended = nil
@@ -247,6 +248,7 @@ public struct ConversationState: Entity, Equatable {
         case .unlinked(let names): work?.unlink(dropping: names)
         case .taskAdded(let task): work?.tasks.append(task)
         case .protectionSet(let isProtected): work?.isProtected = isProtected
+        case .retentionSet(let isRetained): work?.isRetained = isRetained
         case .erased: erase()
         case .erasureDated: work?.erasedAt = time
         case .wrapUpRequested(let segment):
@@ -280,6 +282,7 @@ public struct ConversationState: Entity, Equatable {
     private mutating func erase() {
         work?.erase()
         work?.isProtected = false
+        work?.isRetained = false
         reasons = []
         transferredTo = nil
         transcript = nil

@@ -8,6 +8,12 @@ extension ConversationTurn {
         return .done
     }
 
+    mutating func retain(_ isRetained: Bool) -> ConversationReply {
+        guard let work = state.work else { return .unknown }
+        if work.isRetained != isRetained, !state.isErased { log(.retentionSet(isRetained)) }
+        return .done
+    }
+
     /// - Parameter customer: the customer that it must belong to, or nil if it must be anonymous.
     /// - Returns: its view if it is still open, in which case nothing is erased.
     mutating func erase(of customer: CustomerID?) -> ConversationReply {

@@ -118,6 +118,8 @@ extension GoldenBytes {
           3003772d31
         conversation event protectionSet
           2c01
+        conversation event retentionSet
+          3401
         conversation event erasureDated
           2d
         conversation event labelSet
@@ -274,6 +276,8 @@ extension GoldenBytes {
           3003772d310105702d7a6f65
         conversation command protect
           2c01
+        conversation command retain
+          3201
         conversation command checked
           2d000003616e6e
         conversation command checked (2)

@@ -23,11 +23,11 @@ extension Samples {
     static let linkCommands: [ConversationCommand] = [
         .claim(zoe), .unlink(zoe, dropping: ["email"]), .addTask(ConversationID("w-1"), customer: zoe),
     ]
-    static let protectionCommands: [ConversationCommand] = [.protect(true)]
+    static let protectionCommands: [ConversationCommand] = [.protect(true), .retain(true)]
     static let checkedCommands: [ConversationCommand] = [
         .checked(.end, .owner(ann)), .checked(.abandon, .divisions(["n"])),
     ]
-    static let privacyEvents: [ConversationEvent] = [.protectionSet(true), .erasureDated]
+    static let privacyEvents: [ConversationEvent] = [.protectionSet(true), .retentionSet(true), .erasureDated]
     static let redactionCommands: [ConversationCommand] = [
         .redact(.begin(.file(2, index: 1))), .redact(.restore(Redaction(.record("note/7"), at: time), created: time)),
         .redact(.copy([Archived(at: time, [1, 2])], progress: nil, isLast: true)),

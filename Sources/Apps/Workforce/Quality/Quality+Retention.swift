@@ -25,8 +25,7 @@ extension Quality {
             WHERE began < \($0) AND media NOT IN ('voice', 'callback') AND delete_at IS NULL
                 AND (SELECT transcript->'lines'->0->>'time' FROM quality_transcripts AS own
                     WHERE own.interaction = old.id)::timestamptz < \($0)
-                AND NOT EXISTS (SELECT FROM configuration AS policy WHERE policy.kind = \(QualityPolicy.info.path)
-                    AND policy.id = ANY(old.policies) AND policy.document->>'retain' IS NOT NULL))
+                AND NOT \(sql: QualityPolicy.retains("old")))
         """
     }.deleting { batch in
         try await TranscriptStore(batch.services, in: batch.transaction)

@@ -68,6 +68,7 @@ package enum Quality: RecordingObserver, ConversationProtector, RollbackRepair, 
         UPDATE evaluations SET score = NULL, critical_score = NULL
         WHERE evaluator = '' AND answered < omitted AND is_fatal IS NOT TRUE AND is_assisted IS NOT TRUE
         """,
+        RetentionJob.migration,
     ]
     package static let protectedConversations: SQL =
         "SELECT conversation FROM quality_interactions WHERE protection IS NOT NULL"
@@ -134,7 +135,7 @@ package enum Quality: RecordingObserver, ConversationProtector, RollbackRepair, 
         registry.routes.append(AgreementRoute(stores: stores).route)
         registry.jobs += ScoringJob(stores: stores).kinds
         registry.jobs += [ProtectionJob(services: services).kind, CoverageJob(stores: stores).kind]
-        registry.jobs.append(TranscriptReindexJob.kind(services))
+        registry.jobs += [RetentionJob(services: services).kind, TranscriptReindexJob.kind(services)]
         registry.startupJobs.append(TranscriptReindexJob.name)
         registry.feedConsumers.append(InteractionConsumer(services: services))
         QualityReports.register()

@@ -51,6 +51,11 @@ public distributed actor Conversation: EntityActor {
         try await send(.protect(isProtected)) == .done
     }
 
+    /// Keeps the conversation for a policy, or ends that. Returns false if there is no such conversation.
+    public distributed func setRetention(_ isRetained: Bool) async throws -> Bool {
+        try await send(.retain(isRetained)) == .done
+    }
+
     /// Gives an anonymous conversation an unverified link. Returns the result, or nil if there is no such conversation.
     public distributed func claim(toBe customer: CustomerID) async throws -> ConversationView? {
         guard case .view(let view) = try await send(.claim(customer)) else { return nil }

@@ -155,6 +155,10 @@ extension ConversationEvent {
             writer.require(.v25)
             writer.write(44 as UInt8)
             writer.write(value0)
+        case .retentionSet(let value0):
+            writer.require(.v26)
+            writer.write(52 as UInt8)
+            writer.write(value0)
         case .erasureDated:
             writer.require(.v25)
             writer.write(45 as UInt8)
@@ -241,6 +245,7 @@ extension ConversationEvent {
         case 42: self = .verificationSet(try reader.read())
         case 43: self = .unlinked(dropping: try reader.readList(limit: NewConversation.attributeLimit))
         case 44: self = .protectionSet(try reader.readFlag())
+        case 52: self = .retentionSet(try reader.readFlag())
         case 45: self = .erasureDated
         case 46: self = .followUpSet(try reader.read())
         case 47: self = .redacted(try reader.read())

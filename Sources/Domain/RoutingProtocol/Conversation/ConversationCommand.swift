@@ -81,6 +81,7 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     indirect case reportDelivery(DeliveryReport)  // wire: tag=41 since=24
     /// Exempts the conversation from retention, or ends that.
     case protect(Bool)  // wire: tag=44 since=25
+    case retain(Bool)  // wire: tag=50 since=26
     /// Performs the request if the right covers it, and otherwise replies `undecided`.
     indirect case checked(CheckedRequest, CallerRight)  // wire: tag=45 since=25
     /// Snoozes, wakes or reopens the conversation. `by` is nil if the caller may act for any agent.
@@ -111,7 +112,7 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     public var isRestore: Bool { if case .restore = self { true } else { false } }
     public var isRepeatable: Bool {
         switch self {
-        case .redact, .reportDelivery, .protect: true
+        case .redact, .reportDelivery, .protect, .retain: true
         default: isRead
         }
     }
@@ -159,6 +160,8 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
     public package(set) var followUp: FollowUp?  // wire: since=25
     /// The work items that were created from it. They follow its link to a customer.
     public package(set) var tasks: [ConversationID] = []  // wire: since=25 limit=Self.taskLimit
+    /// Whether a policy keeps the conversation. Unlike ``isProtected``, this holds none of the data that refers to it.
+    public package(set) var isRetained = false  // wire: since=26
 
     /// The agents who are never offered the conversation.
     public var allExcluded: [AgentID] { excluded + moreExcluded }

@@ -150,6 +150,10 @@ extension ConversationCommand {
             writer.require(.v25)
             writer.write(44 as UInt8)
             writer.write(value0)
+        case .retain(let value0):
+            writer.require(.v26)
+            writer.write(50 as UInt8)
+            writer.write(value0)
         case .checked(let value0, let value1):
             writer.require(.v25)
             writer.write(45 as UInt8)
@@ -257,6 +261,7 @@ extension ConversationCommand {
         case 40: self = .useLease(try reader.read(), try reader.read())
         case 41: self = .reportDelivery(try reader.read())
         case 44: self = .protect(try reader.readFlag())
+        case 50: self = .retain(try reader.readFlag())
         case 45: self = .checked(try reader.read(), try reader.read())
         case 46: self = .followUp(try reader.read(), by: try reader.readOptional())
         case 47: self = .redact(try reader.read())
@@ -290,6 +295,7 @@ extension NewConversation {
         if self.erasedAt != nil { added.insert(6) }
         if self.followUp != nil { added.insert(7) }
         if !self.tasks.isEmpty { added.insert(8) }
+        if self.isRetained != false { added.insert(9) }
         added.write(.beforeField, into: &writer)
         writer.write(self.division)
         self.media.encode(into: &writer)
@@ -342,6 +348,10 @@ extension NewConversation {
             writer.require(.v25)
             writer.write(self.tasks)
         }
+        if added.contains(9) {
+            writer.require(.v26)
+            writer.write(self.isRetained)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -371,6 +381,7 @@ extension NewConversation {
         self.erasedAt = added.take(6) ? try reader.readOptional() : nil
         self.followUp = added.take(7) ? try reader.readOptional() : nil
         self.tasks = added.take(8) ? try reader.readList(limit: Self.taskLimit) : []
+        self.isRetained = added.take(9) ? try reader.readFlag() : false
         try added.finish("added field of new conversation")
     }
 }

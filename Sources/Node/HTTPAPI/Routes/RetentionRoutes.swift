@@ -10,6 +10,7 @@ enum RetentionRoutes {
     private static let forEver = ArchiveRetention().age
     private static let customerLimit = 100
     private static let protection = "\(Route.base)/conversations/{id}/protection"
+    private static let retention = "\(Route.base)/conversations/{id}/retention"
     private static let cursor = Route.QueryParameter(
         name: "cursor", schema: .identifier, note: "The last page's nextCursor.")
     private static let amount = Schema.integer(0...1 << 53)
@@ -50,6 +51,13 @@ enum RetentionRoutes {
         Route(
             method: "DELETE", template: protection, summary: "End a conversation's exemption from retention",
             roles: roles, answers: [.init(status: 204, note: "It can expire.", schema: nil)], handler: protect),
+        Route(
+            method: "PUT", template: retention, summary: "Keep a conversation for a policy", roles: roles,
+            body: .empty, answers: [.init(status: 204, note: "It is not listed as held.", schema: nil)],
+            handler: retain),
+        Route(
+            method: "DELETE", template: retention, summary: "Stop keeping a conversation for a policy", roles: roles,
+            answers: [.init(status: 204, note: "It can expire, unless it is held.", schema: nil)], handler: retain),
         Route(
             method: "GET", template: "\(Route.base)/legal-holds/protections",
             summary: "Read whether retention waits for the applications' protections", roles: roles,
@@ -103,6 +111,16 @@ enum RetentionRoutes {
         try requireAllDivisions(request, services)
         let id = ConversationID(request.parameters["id"] ?? "")
         guard try await services.system.conversation(id).setProtection(request.method == "PUT") else {
+            throw Problem.notFound("conversation '\(id.key)'")
+        }
+        return .noContent
+    }
+
+    private static func retain(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        try services.require(.v26, for: "keeping conversations for a policy")
+        try requireAllDivisions(request, services)
+        let id = ConversationID(request.parameters["id"] ?? "")
+        guard try await services.system.conversation(id).setRetention(request.method == "PUT") else {
             throw Problem.notFound("conversation '\(id.key)'")
         }
         return .noContent

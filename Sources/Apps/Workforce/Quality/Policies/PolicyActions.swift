@@ -47,6 +47,9 @@ struct PolicyActions {
             isExported: acting.contains(where: \.document.export))
         try await services.database.transaction { transaction in
             guard try await InteractionStore(services, in: transaction).setOutcome(outcome, of: id) else { return }
+            if !retentions.isEmpty {
+                try await RetentionJob(services: services).schedule(interaction.conversation, in: transaction)
+            }
             if outcome.screensDeleteAt != nil {
                 try await services.jobs.schedule(
                     CoverageJob.name, key: "\(id)", at: interaction.endedAt + CoverageJob.delay, in: transaction)
