@@ -50,7 +50,7 @@ package struct RoutingNames: Sendable {
     }
 
     private struct Agent {
-        var division: String
+        var division: String?
         var queues: Set<String>
     }
 
