@@ -289,7 +289,7 @@ public struct AssembledNode: Sendable {
         node.storeBackupNote = { [logger] note, complete in
             writer.async {
                 do { try notes.add(note) } catch {
-                    logger.error("a redaction cannot be stored beside the backups: \(error)")
+                    logger.error("a redaction or revocation cannot be stored beside the backups: \(error)")
                     return complete(false)
                 }
                 complete(true)

@@ -12,7 +12,7 @@ import Testing
         "/agents/{id}/presence", "/agents/{id}/heartbeat", "/agents/{id}/direct-call", "/service-lines/{id}/evaluate",
         "/erasure-participants/{id}/confirm", "/events/tickets", "/decision-tables/{id}/evaluate",
         "/decision-tables/{id}/analyse", "/legal-holds/confirm-protections", "/cluster/rights-changes",
-        "/cluster/locks", "/agents/{id}/pause",
+        "/cluster/locks", "/cluster/revocations", "/agents/{id}/pause",
     ]
 
     private static let documents: [(path: String, kind: String, body: JSONValue)] = [

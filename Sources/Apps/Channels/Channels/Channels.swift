@@ -169,6 +169,7 @@ package enum Channels: ServiceLineSource, AfterAgentChannel, ConsentFeature {
 
     package static func declare(in declarations: inout Registry.Declarations) {
         declarations.provide((any RollbackRepair.Type).self, by: Self.self)
+        declarations.provide((any RevocationSource.Type).self, by: Self.self)
         declarations.provide((any OverviewSource.Type).self, by: ReplyRoutes.self)
         declarations.provide((any ServiceLineSource.Type).self, by: Self.self)
         declarations.provide((any ConversationTextSource.Type).self, by: Self.self)

@@ -56,6 +56,7 @@ package enum Workspaces: Feature {
 
     package static func declare(in declarations: inout Registry.Declarations) {
         declarations.provide((any MentionSource.Type).self, by: DocumentMentions.self)
+        declarations.provide((any RevocationSource.Type).self, by: Self.self)
     }
 
     package static func personalData(_ services: Services) -> (any PersonalData)? {

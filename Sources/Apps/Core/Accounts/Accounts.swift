@@ -17,7 +17,8 @@ package enum Accounts: Feature {
     package static let isRequired = true
     package static let permissions = [Permission.manageUsers, .provisionUsers, .readLeavers]
     /// A restore must not revive a session or a link that has ended since the backup.
-    package static let transientTables = ["sessions", "saml_arrivals", "password_links"]
+    package static let transientTables = ["sessions", "saml_arrivals"]
+    package static let progressTables = ["password_links"]
     package static let automaticTables = ["role_defaults"]
     package static let migrations = [
         """
@@ -53,7 +54,7 @@ package enum Accounts: Feature {
     package static func personalData(_ services: Services) -> (any PersonalData)? { nil }
 
     package static func declare(in declarations: inout Registry.Declarations) {
-        declarations.provide((any RollbackRepair.Type).self, by: Self.self)
+        declarations.provide((any RevocationSource.Type).self, by: Self.self)
         declarations.provide((any ReturnedSecrets.Type).self, by: Self.self)
     }
 

@@ -4,6 +4,7 @@ import JSONDocuments
 
 /// A custom role: rights at the cluster, and a chosen set of the applications' permissions.
 struct Role: StandbyKind {
+    static let lastingChanges: LastingChanges = [.creation, .changeAndDeletion]
     static let info = KindInfo(
         path: "roles", title: "Roles", singular: "role",
         description:

@@ -6,6 +6,7 @@ import JSONDocuments
 ///
 /// Without a document, a role has those that the installation was created with, so an upgrade grants none.
 struct RoleOptions: StandbyKind {
+    static let lastingChanges: LastingChanges = [.creation, .changeAndDeletion]
     static let info = KindInfo(
         path: "role-options", title: "Role options", singular: "set of role options",
         description: "Replaces the default optional permissions of the built-in role agent.", read: .manageUsers,

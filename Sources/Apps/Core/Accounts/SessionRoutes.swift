@@ -98,6 +98,7 @@ struct SessionRoutes: Sendable {
     }
 
     @Sendable private func signIn(_ call: Call, _: Void, _ credentials: Credentials) async throws -> Session {
+        try await Revocations(call.services).awaitLost()
         let user: User? = try await queue.run(for: "\(call.client) \(credentials.username)") {
             let found = try await users.find(username: credentials.username)
             let isValid = try await passwords.verify(credentials.password, of: found, named: credentials.username, call)

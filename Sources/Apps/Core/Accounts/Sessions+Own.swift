@@ -67,18 +67,16 @@ extension Sessions {
     /// - Parameter kept: a session that continues.
     func end(_ id: String?, of user: String, keeping kept: String? = nil, by author: Principal) async throws {
         let ended: [String] = try await services.database.transaction { transaction in
-            let rows = try await transaction.query(
-                """
-                DELETE FROM sessions
-                WHERE user_id = \(user) AND id = coalesce(\(id), id) AND id IS DISTINCT FROM \(kept) RETURNING id
-                """)
+            let rows = try await Self.delete(
+                where: "user_id = \(user) AND id = coalesce(\(id), id) AND id IS DISTINCT FROM \(kept)", services,
+                in: transaction)
             if author.id != user, !rows.isEmpty {
                 try await AuditLog.record(
                     kind: "sessions", id: user, before: .fields(["ended": 0]),
                     after: .fields(["ended": .integer(Int64(rows.count))]), by: author, at: services.now,
                     in: transaction)
             }
-            return try rows.map { try $0.get("id") }
+            return rows
         }
         if let id, ended.isEmpty { throw Problem.notFound("session '\(id)'") }
         for id in ended { announceEnd(of: id, user: user) }

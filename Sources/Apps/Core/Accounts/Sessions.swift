@@ -78,6 +78,7 @@ final class Sessions: SessionAuthenticator {
         for user: User, _ call: Call, provider: String? = nil, lifetime: TimeInterval = Sessions.lifetime,
         secondFactor: FactorSource? = nil, isConfirmed: Bool = true
     ) async throws -> SessionCookie {
+        try await Revocations(services).awaitLost()
         if secondFactor == nil {
             try await requireNoSecondStep(for: user, provider: provider, lifetime: lifetime, call)
         }
@@ -126,7 +127,7 @@ final class Sessions: SessionAuthenticator {
         PendingSignIn.end(call)
         let embedded = call.bearerToken.flatMap { EmbedToken(text: $0, services) }
         guard let cookie = embedded?.session ?? call.sessionCookie.flatMap(read) else { return }
-        try await services.database.query("DELETE FROM sessions WHERE id = \(cookie.session)")
+        try await Self.delete(where: "id = \(cookie.session)", services, in: services.database)
         announceEnd(of: cookie.session, user: cookie.principal.id)
     }
 

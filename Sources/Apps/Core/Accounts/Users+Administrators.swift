@@ -29,11 +29,11 @@ extension Users {
 
     /// Withdraws the roles that a provider no longer gives to anyone.
     func limitGrants(from source: String, to roles: [String], in transaction: Transaction) async throws {
-        try await transaction.query(
-            """
-            UPDATE user_grants SET roles = ARRAY(SELECT unnest(roles) INTERSECT SELECT unnest(\(roles)::text[]))
-            WHERE source = \(source) AND NOT roles <@ \(roles)::text[]
-            """)
+        try await Revocable.user.note(
+            after: """
+                UPDATE user_grants SET roles = ARRAY(SELECT unnest(roles) INTERSECT SELECT unnest(\(roles)::text[]))
+                WHERE source = \(source) AND NOT roles <@ \(roles)::text[] RETURNING user_id AS key
+                """, services.hub, in: transaction)
     }
 
     /// Deletes a provider's grants until each user's next sign-in. Those of the last administrators stay, because a
@@ -42,8 +42,11 @@ extension Users {
         let kept = try await administratorRoles(in: transaction)
         let isNeeded = try await !hasAdministrator(
             besides: nil, formerRole: nil, formerIssuer: nil, ignoring: source, in: transaction)
-        try await transaction.query(
-            "DELETE FROM user_grants WHERE source = \(source) AND NOT (\(isNeeded) AND roles && \(kept)::text[])")
+        try await Revocable.user.note(
+            after: """
+                DELETE FROM user_grants WHERE source = \(source) AND NOT (\(isNeeded) AND roles && \(kept)::text[])
+                RETURNING user_id AS key
+                """, services.hub, in: transaction)
     }
 
     /// Puts back the administrator's roles of a provider's former grant, if no other administrator is left.

@@ -101,6 +101,7 @@ struct Users: Sendable {
             after: new?.json().setting("passwordChanged", to: passwordChanged ? true : nil), by: author,
             at: services.now, in: transaction)
         try await transaction.query("UPDATE users SET version = \(version) WHERE id = \(id)")
+        if old != nil { try await Revocable.user.note([id], services.hub, in: transaction) }
         try await UserAgents(users: self).schedule(id, from: old, to: new, in: transaction)
         return try await find(id: id, in: transaction)
     }
@@ -128,7 +129,7 @@ struct Users: Sendable {
                 password_hash = coalesce(excluded.password_hash, users.password_hash)
             """)
         guard input.disabled || hash != nil else { return }
-        try await transaction.query("DELETE FROM sessions WHERE user_id = \(id)")
+        try await Sessions.delete(where: "user_id = \(id)", services, in: transaction)
         try await links.revoke(of: id)
     }
 }

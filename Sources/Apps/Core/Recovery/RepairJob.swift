@@ -32,6 +32,7 @@ struct RepairJob: Sendable {
     }
 
     private func run(_ store: RepairStore) async throws -> JobKind.Outcome {
+        try await Revocations(services).catchUp()
         let deadline = ContinuousClock.now + Self.runTime
         while .now < deadline {
             guard let (rollback, progress) = try await store.read() else { return .done }

@@ -23,13 +23,12 @@ struct RollbackReport: APIModel {
         open = counts.open
         let losses: [String] = [
             "Notes, recordings, evaluations, and changes to channels, flows, knowledge and schedules are lost.",
-            rollback.clusterSurvived
-                ? "Opt-outs of known customers return if the event feed covers the whole period (7 days by default). "
-                    + "Take other opt-outs from your providers' logs, and add do-not-contact entries again."
-                : "Opt-outs and do-not-contact entries are lost. Take them from your providers' logs.",
+            "Opt-outs, do-not-contact entries and withdrawn consents of this period apply again, but can lack their "
+                + "addresses. Consents that were given in it are lost.",
             "Campaigns are switched off, and their waiting messages dropped. Remove the contacts that they reached "
                 + "in this period, or those are contacted again.",
-            "Users, passwords, roles and client secrets are as they were. Disable again those that you revoked.",
+            "Users and API clients that were created in this period are lost. The others keep their newest rights and "
+                + "credentials, and a deleted user is back but disabled.",
             "Messages and tasks that were accepted but not yet routed are lost, unless their source repeats them.",
             rollback.cause == .restore
                 ? "Documents and team messages that were deleted in this period are back, unless they were erased as "

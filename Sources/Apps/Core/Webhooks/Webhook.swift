@@ -6,6 +6,7 @@ import JSONDocuments
 
 /// A receiver of events.
 package struct Webhook: ConfigurationKind {
+    package static let lastingChanges: LastingChanges = .changeAndDeletion
     package static let info = KindInfo(
         path: "webhooks", title: "Webhooks", singular: "webhook",
         description: "Send events to your own systems as signed HTTP requests.", read: .manageWebhooks,

@@ -77,6 +77,7 @@ package enum ContactLists: DoNotContactFeature {
 
     package static func declare(in declarations: inout Registry.Declarations) {
         declarations.provide((any DoNotContactFeature.Type).self, by: Self.self)
+        declarations.provide((any RevocationSource.Type).self, by: Self.self)
     }
 
     package static func refusal(

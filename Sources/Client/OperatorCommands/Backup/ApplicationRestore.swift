@@ -40,7 +40,7 @@ struct ApplicationRestore {
         return status["state"]?.shown == "done"
     }
 
-    func restoreDatabase(erasing digests: ErasureDigests) async throws {
+    func restoreDatabase(repeating appendix: KeyFileAppendix) async throws {
         var batches = 0
         func upload(_ content: String, to table: String) async throws {
             let query = "table=\(ApplyRun.escaped(table))&batch=\(batches)"
@@ -48,7 +48,8 @@ struct ApplicationRestore {
             batches += 1
         }
         try await each("rows") { try await upload($0["content"]?.shown ?? "", to: $0["table"]?.shown ?? "") }
-        for content in digests.batches { try await upload(content, to: ErasureDigests.table) }
+        for content in appendix.digests.batches { try await upload(content, to: ErasureDigests.table) }
+        for content in appendix.revocations.batches { try await upload(content, to: KeptRevocations.table) }
         let deadline = ContinuousClock.now + Self.timeLimit
         while ContinuousClock.now < deadline {
             let input = JSONValue.object(["batches": .whole(batches)])

@@ -45,10 +45,11 @@ struct BackupRestore: AsyncParsableCommand {
         let clusterSurvived = applications == nil ? false : try await isSameCluster(as: backup.header)
         let extent = applications == nil ? "" : ", the database and the files"
         let content = applicationsOnly ? "The database and the files" : "\(backup.records) records\(extent)"
-        Console.complain("\(backup.digests.coverage) Repeat later ones after the restore.")
+        Console.complain("\(backup.appendix.digests.coverage) Repeat later ones after the restore.")
         try confirm.confirm("\(content) of \(file) are restored to \(options.servers.joined(separator: ", ")).")
         let hasDatabase = try await applications?.begin(
-            replacing: replaceApplications, clusterSurvived: clusterSurvived, erasuresKnownAt: backup.digests.knownAt)
+            replacing: replaceApplications, clusterSurvived: clusterSurvived,
+            erasuresKnownAt: backup.appendix.digests.knownAt)
         let refused = applicationsOnly ? [] : try await restoreCluster(from: file, backup)
         for (record, reason) in refused.prefix(20) { Console.complain("\(record): \(reason)") }
         if hasDatabase == false {
@@ -59,7 +60,7 @@ struct BackupRestore: AsyncParsableCommand {
                         + "this again, or add --skip-refused to go on without the notes and files of refused conversations."
                 )
             }
-            try await applications?.restoreDatabase(erasing: backup.digests)
+            try await applications?.restoreDatabase(repeating: backup.appendix)
         }
         try await applications?.restoreFiles()
         if applications != nil { try await BackupReport.show(options) }
@@ -100,7 +101,7 @@ struct BackupRestore: AsyncParsableCommand {
             try await run.finish(kind)
         }
         let tally = run.tally
-        for record in backup.redactions.restoredRecords { try await run.take(record) }
+        for record in backup.appendix.redactions.restoredRecords { try await run.take(record) }
         try await run.finish("redaction")
         Console.say(
             "\(tally.restored) records are restored, \(tally.known) were there already, and \(tally.forgotten) belong to customers "

@@ -117,26 +117,20 @@ struct BackupWriter {
         return written.holders
     }
 
-    /// - Parameter backup: a file in the folder whose notes of redactions move into the key file. By default, `path`.
+    /// - Parameter backup: a file in the folder whose notes move into the key file. By default, `path`.
     func writeKeys(_ path: String, notesBeside backup: String? = nil) async throws -> WrittenKeys {
         // Without the lock, two concurrent runs could leave the older keys in the file.
         let lock = try PrivateFile.lockFolder(of: path)
         defer { try? lock.close() }
-        var digests = ErasureDigests()
-        var redactions = KeptRedactions()
+        var appendix = KeyFileAppendix()
         // The applications may have lost their database. A missing or damaged file is replaced all the same.
-        _ = try? await BackupFile.read(path, .keys, identity: identity) {
-            digests.take($0)
-            redactions.take($0)
-        }
-        // A damaged note must not stop the key file, which gets the cluster's redactions anyway.
-        let notes = (try? redactions.takeNotes(beside: backup ?? path)) ?? []
+        _ = try? await BackupFile.read(path, .keys, identity: identity) { appendix.take($0) }
+        // A damaged note must not stop the key file, which gets its content from the installation anyway.
+        let notes = (try? appendix.takeNotes(beside: backup ?? path)) ?? []
         var obstacle: String?
         let (count, first) = try await write(path, .keys, of: "backups/keys") { page in
-            obstacle = try await digests.download(from: client)
-            if obstacle == nil { digests.knownAt = page["asOf"]?.shown }
-            try await redactions.download(from: client)
-            return digests.records + redactions.records
+            obstacle = try await appendix.download(from: client, at: page["asOf"]?.shown)
+            return appendix.records
         }
         for note in notes { unlink(note) }
         return WrittenKeys(

@@ -1,13 +1,11 @@
 import APIClient
-import Foundation
 import JSONDocuments
-import NodeIO
 
 /// The cluster's redactions. They travel in the key file, so that a restore can repeat those after its backup.
 ///
 /// Entries never expire, because an old backup can have a conversation that the cluster has since deleted.
 struct KeptRedactions {
-    private static let field = "redaction"
+    static let field = "redaction"
 
     /// The backup's records, by their ids and contents.
     private var entries: [String: JSONValue] = [:]
@@ -19,27 +17,6 @@ struct KeptRedactions {
 
     /// Takes a line of the key file, if it is a redaction.
     mutating func take(_ line: JSONValue) { if let record = line[Self.field] { add(record) } }
-
-    /// Adds those that a node has recorded in the folder of this file since its last key file.
-    /// - Returns: the paths of the notes.
-    @discardableResult
-    mutating func takeNotes(beside file: String) throws -> [String] {
-        let folder = URL(fileURLWithPath: file).deletingLastPathComponent().path
-        let notes: [String: [UInt8]]
-        do { notes = try BackupNotes(in: folder).all() } catch {
-            throw CommandFailure(.failed, "The newest redactions in \(folder) cannot be read: \(error)")
-        }
-        for (path, note) in notes {
-            for line in note.split(separator: UInt8(ascii: "\n")) {
-                guard let record = try? JSONValue(json: Array(line)), record["kind"]?.shown == Self.field else {
-                    throw CommandFailure(
-                        .failed, "\(path) is damaged. Use another machine's copy, or delete it to go on without it.")
-                }
-                add(record)
-            }
-        }
-        return Array(notes.keys)
-    }
 
     /// Adds those that the cluster has now.
     mutating func download(from client: APIClient) async throws {
@@ -59,7 +36,7 @@ struct KeptRedactions {
         }
     }
 
-    private mutating func add(_ record: JSONValue) {
+    mutating func add(_ record: JSONValue) {
         entries["\(record["id"]?.shown ?? "") \(record["content"]?.shown ?? "")"] = record
     }
 }

@@ -13,21 +13,18 @@ struct VerifiedBackup {
     let documents: [JSONValue]
     /// By ``RestoreRun/holder(of:)``.
     let keys: [String: JSONValue]
-    let digests: ErasureDigests
-    let redactions: KeptRedactions
+    let appendix: KeyFileAppendix
     /// Nil without the applications' part.
     let manifest: JSONValue?
 
     init(_ file: String, keys keyFile: String, identity: String?, clusterOnly: Bool = false) async throws {
         var keys: [String: JSONValue] = [:]
-        var digests = ErasureDigests()
-        var redactions = KeptRedactions()
+        var appendix = KeyFileAppendix()
         // Before the key file, which has every note that a concurrent run deletes.
-        for path in [file, keyFile] { try redactions.takeNotes(beside: path) }
+        for path in [file, keyFile] { try appendix.takeNotes(beside: path) }
         let keysHeader = try await BackupFile.read(keyFile, .keys, identity: identity) { record in
             if let holder = RestoreRun.holder(of: record) { keys[holder] = record["keys"] }
-            digests.take(record)
-            redactions.take(record)
+            appendix.take(record)
         }
         var records = 0
         var documents: [String: (position: Int, record: JSONValue)] = [:]
@@ -49,13 +46,12 @@ struct VerifiedBackup {
                 throw CommandFailure(.failed, "\(part) belongs to a backup of another cluster; nothing was done.")
             }
         }
-        let ofRedactions = redactions.records.isEmpty ? 0 : FormatVersion.v25.rawValue
+        let ofRedactions = appendix.redactions.records.isEmpty ? 0 : FormatVersion.v25.rawValue
         format = max(header.format, keysHeader.format, ofRedactions)
         self.records = records
         self.documents = documents.values.sorted { $0.position < $1.position }.map(\.record)
         self.keys = keys
-        self.digests = digests
-        self.redactions = redactions
+        self.appendix = appendix
         self.manifest = manifest
     }
 }
@@ -76,6 +72,6 @@ struct BackupVerify: AsyncParsableCommand {
         if let gaps = try BackupGaps(beside: file).warning(for: file) { throw CommandFailure(.failed, gaps) }
         let rest = backup.manifest?["time"].map { "and the database and files as of \($0.shown)" }
         Console.say("\(file) is complete: \(backup.records) records, \(rest ?? "but no database or files").")
-        Console.say(backup.digests.coverage)
+        Console.say(backup.appendix.digests.coverage)
     }
 }

@@ -31,6 +31,9 @@ extension TandemSystem {
     /// The trail of the applications' changes of rights.
     public var rightsChanges: Audit { activate(AuditState.rightsChanges) }
 
+    /// The trail of the applications' decisions that a restore must repeat.
+    public var revocations: Audit { activate(AuditState.revocations) }
+
     /// The trail of the gaps that restored backups had.
     public var inheritedGaps: Audit { activate(AuditState.inheritedGaps) }
 }

@@ -23,6 +23,8 @@ public struct AuditState: Entity, Equatable {
     public static var supervision: EntityID { EntityID(.audit, "supervision") }
     /// The trail of the applications' changes of rights, which are encrypted in ``AuditEntry/what``.
     public static var rightsChanges: EntityID { EntityID(.audit, "rights") }
+    /// The trail of the applications' decisions that a restore must repeat, which are encrypted too.
+    public static var revocations: EntityID { EntityID(.audit, "revocations") }
     /// The trail of the gaps that restored backups had.
     public static var inheritedGaps: EntityID { EntityID(.audit, "gaps") }
 

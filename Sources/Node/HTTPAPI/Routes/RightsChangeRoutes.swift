@@ -26,7 +26,7 @@ enum RightsChangeRoutes {
             roles: [.integration],
             query: ArchiveList.page + [.init(name: "from", schema: .time, note: "At this time or later.")],
             answers: [.init(status: 200, note: "A page of at most \(pageSize), newest first.", schema: .page(entry))],
-            handler: list),
+            handler: { try await list(AuditState.rightsChanges, pageSize: pageSize, $0, $1) }),
     ]
 
     private static func record(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
@@ -37,23 +37,26 @@ enum RightsChangeRoutes {
         return .noContent
     }
 
-    private static func list(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+    /// Returns a page of a trail whose entries the applications have encrypted.
+    static func list(
+        _ trail: EntityID, pageSize: Int, _ request: APIRequest, _ services: APIServices
+    ) async throws -> APIAnswer {
         try requireApplications(request)
         let (began, limit, from) = (services.now, min(Paging(request).limit, pageSize), try request.time("from"))
         // A follower that is cut off would hide the newest changes.
         let page = try await services.node.archivedByLeader(
-            limit, of: AuditState.rightsChanges, before: request.archiveCursor().place)
+            limit, of: trail, before: request.archiveCursor().place)
         var items: [JSONValue] = []
         for archived in page {
             let entry = try AuditEntry(decoding: archived.content)
             if let from, entry.time < from { return .page(items, nil, asOf: began) }
             items.append(["time": .time(entry.time), "sealed": .text(entry.what)])
         }
-        let next = page.last.map { ArchiveList.Cursor(place: $0.place, key: AuditState.rightsChanges.key) }
+        let next = page.last.map { ArchiveList.Cursor(place: $0.place, key: trail.key) }
         return .page(items, page.isLastPage(askedFor: limit) ? nil : next, asOf: began)
     }
 
-    private static func requireApplications(_ request: APIRequest) throws {
+    static func requireApplications(_ request: APIRequest) throws {
         guard request.principal.isApplications else { throw Problem.forbidden("Only tandem-apps can use this route") }
     }
 }

@@ -32,6 +32,7 @@ package enum APIRoutes {
             ApplyRoutes.routes.map(\.offLoop),
             EventRoutes.routes, [StreamTicket.route, FeedRoute.route],
             ClusterRoutes.routes, [WhoAmIRoute.route, LockRoute.route], RightsChangeRoutes.routes,
+            RevocationRoutes.routes,
             ShardRoutes.routes, PlacementRoutes.routes, JoinRoutes.routes, BackupRoutes.routes,
         ]
         return parts.flatMap(\.self).map(InterventionRoutes.audited).map(CardMasking.masked)

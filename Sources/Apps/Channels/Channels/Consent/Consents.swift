@@ -75,16 +75,21 @@ package struct Consents: Sendable {
     }
 
     /// Records a lost opt-out again, unless the list has it or a later change. Returns whether it was missing.
+    /// One that ``Revocations`` have brought back gets its address.
     @discardableResult
     func restoreOptOut(of address: String, on channel: String, source: String, at time: Date) async throws -> Bool {
         let rows = try await database.query(
             """
             INSERT INTO consents
             VALUES (\(Self.id(of: address, on: channel)), \(channel), \(address), 'optedOut', \(source), \(time))
-            ON CONFLICT (id) DO UPDATE SET state = excluded.state, source = excluded.source, time = excluded.time
-            WHERE consents.state <> excluded.state AND consents.time <= excluded.time RETURNING id
+            ON CONFLICT (id) DO UPDATE
+            SET address = excluded.address, state = excluded.state, time = greatest(consents.time, excluded.time),
+                source = CASE WHEN consents.state = excluded.state THEN consents.source ELSE excluded.source END
+            WHERE CASE WHEN consents.state = excluded.state THEN consents.address IS NULL
+                ELSE consents.time <= excluded.time END RETURNING id
             """)
         guard let row = rows.first else { return false }
+        try await Revocable.optOut.note([row.get("id")], services.hub, in: database)
         try await announceChange(for: address, on: channel)
         try await announceToCalls(row.get("id"), on: channel, isOptedOut: true)
         return true
@@ -95,6 +100,7 @@ package struct Consents: Sendable {
         guard let entry = try await entry(id) else { return false }
         try await OptOutCopies(services: services).write(entry, deletedAt: services.now)
         try await database.query("DELETE FROM consents WHERE id = \(id)")
+        try await Revocable.optOut.note([id], services.hub, in: database)
         try await announceChange(for: entry.address, on: entry.channel)
         try await announceToCalls(id, on: entry.channel, isOptedOut: false)
         return true
@@ -137,6 +143,7 @@ package struct Consents: Sendable {
             try await ConsentRecords(services, in: database).revokeAll(of: address, on: channel, by: source)
         }
         for row in changed {
+            try await Revocable.optOut.note([row.get("id")], services.hub, in: database)
             try await services.jobs.schedule(OptOutCopies.jobName, key: row.get("id"), at: services.now, in: database)
             try await announceToCalls(row.get("id"), on: channel, isOptedOut: state == .optedOut)
         }

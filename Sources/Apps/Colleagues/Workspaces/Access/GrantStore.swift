@@ -56,17 +56,18 @@ struct GrantStore {
             guard scope.document == nil || role != .owner else {
                 throw Problem.invalid("/role", "must be viewer or editor for a document")
             }
-            let old: WorkspaceRole? = try await transaction.query(
+            let removed = try await transaction.query(
                 """
                 DELETE FROM workspace_grants WHERE \(sql: scope.grants) AND kind = \(kind) AND subject = \(subject)
-                RETURNING role
-                """
-            ).first.map { try $0.decode("role", as: WorkspaceRole.self) }
+                RETURNING role, \(sql: Revocable.shareKey) AS key
+                """)
+            let old = try removed.first?.decode("role", as: WorkspaceRole.self)
             if let role {
                 guard old != nil || isOffered else { throw Problem.notFound("such \(kind.rawValue) to share with") }
                 try await insert(role, for: kind, subject, into: scope, in: transaction)
             }
             guard old != role else { return }
+            try await Revocable.share.note(removed.map { try $0.get("key") }, services.hub, in: transaction)
             if old == .owner, kind == .user { try await requireOwner(of: scope, in: transaction) }
             let entry = { (role: WorkspaceRole) -> JSONValue in
                 [kind.rawValue: .text(subject), "role": .text(role.rawValue)]

@@ -70,7 +70,10 @@ struct DocumentStore {
             let size: Int = try await transaction.query(
                 "SELECT sum(size) FROM workspace_files WHERE document = \(id)")[0].get("sum")
             try await Workspace.requireRoom(for: size, in: target, transaction)
-            try await transaction.query("DELETE FROM workspace_grants WHERE document = \(id)")
+            try await Revocable.share.note(
+                after:
+                    "DELETE FROM workspace_grants WHERE document = \(id) RETURNING \(sql: Revocable.shareKey) AS key",
+                services.hub, in: transaction)
             try await transaction.query("UPDATE workspace_documents SET workspace = \(target) WHERE id = \(id)")
             try await audit(
                 id, before: ["workspace": .text(locked.workspace)], after: ["workspace": .text(target)], by: member,

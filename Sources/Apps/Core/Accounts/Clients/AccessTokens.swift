@@ -104,6 +104,7 @@ final class AccessTokens: Sendable {
         try await services.database.query("DELETE FROM revoked_tokens WHERE expires_at < \(services.now)")
         try await services.database.query(
             "INSERT INTO revoked_tokens VALUES (\(token.id), \(token.expires)) ON CONFLICT DO NOTHING")
+        try await Revocable.token.note([token.id], services.hub, in: services.database)
         services.hub.publish(Signal("changed", on: Self.topic, ["token": token.id]))
     }
 

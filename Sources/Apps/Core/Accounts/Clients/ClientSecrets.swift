@@ -38,6 +38,7 @@ struct ClientSecrets: Sendable {
 
     /// - Parameter id: the client that the secret must belong to, if the caller named one.
     func authenticate(_ secret: String, of id: String?, _ call: Call) async throws -> Holder {
+        try await Revocations(services).awaitLost()
         let now = services.now
         let row = try await services.database.query(
             """
@@ -95,6 +96,7 @@ struct ClientSecrets: Sendable {
             let rows = try await transaction.query(
                 "DELETE FROM client_secrets WHERE client = \(client) AND id = \(id) RETURNING \(sql: Self.columns)")
             guard let row = rows.first else { throw Problem.notFound("secret '\(id)'") }
+            try await Revocable.clientSecret.note([id], services.hub, in: transaction)
             try await AuditLog.record(
                 kind: "client-secrets", id: client, before: row.decode(ClientSecret.self).json(), after: nil,
                 by: author,
@@ -103,8 +105,10 @@ struct ClientSecrets: Sendable {
         AccessTokens.invalidate(client: client, services)
     }
 
-    static func deleteAll(of client: String, in transaction: Transaction) async throws {
+    static func deleteAll(of client: String, _ services: Services, in transaction: Transaction) async throws {
         try await transaction.lock(lock)
-        try await transaction.query("DELETE FROM client_secrets WHERE client = \(client)")
+        try await Revocable.clientSecret.note(
+            after: "DELETE FROM client_secrets WHERE client = \(client) RETURNING id AS key", services.hub,
+            in: transaction)
     }
 }

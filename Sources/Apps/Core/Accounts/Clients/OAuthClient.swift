@@ -4,6 +4,7 @@ import JSONDocuments
 
 /// A program that calls the API under its own name.
 struct OAuthClient: StandbyKind {
+    static let lastingChanges: LastingChanges = .changeAndDeletion
     static let info = KindInfo(
         path: "oauth-clients", title: "API clients", singular: "API client",
         description: "Programs that call the API with OAuth client credentials, or provision users by SCIM.",
@@ -37,6 +38,6 @@ struct OAuthClient: StandbyKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         if let new { return try await ConfigurationStore<Role>(services).requireKnown(new.roles, in: transaction) }
-        try await ClientSecrets.deleteAll(of: id, in: transaction)
+        try await ClientSecrets.deleteAll(of: id, services, in: transaction)
     }
 }

@@ -3,6 +3,7 @@ import JSONDocuments
 
 /// A compact desktop at `/embed/{id}`, with the sites that may frame and control it.
 struct EmbeddedDesktop: StandbyKind {
+    static let lastingChanges: LastingChanges = .changeAndDeletion
     static let info = KindInfo(
         path: "embedded-desktops", title: "Embedded desktops", singular: "embedded desktop",
         description: "Compact agent desktops that a CRM shows in a frame.", read: .manageUsers, write: .manageUsers)

@@ -63,6 +63,7 @@ struct PasswordBans {
                     UPDATE configuration SET version = \(version), document = \(changed.encodedText)
                     WHERE kind = \(kind) AND id = \(provider.id)
                     """)
+                try await Revocable.document.note(["\(kind)/\(provider.id)"], services.hub, in: transaction)
             }
         }
         services.hub.publish(Signal("changed", on: topic))

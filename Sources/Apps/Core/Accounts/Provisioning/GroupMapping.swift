@@ -4,6 +4,7 @@ import JSONDocuments
 
 /// The roles and divisions of the members of a SCIM group.
 struct GroupMapping: ConfigurationKind {
+    static let lastingChanges: LastingChanges = .changeAndDeletion
     static let info = KindInfo(
         path: "group-mappings", title: "Group mappings", singular: "group mapping",
         description: "Give roles and divisions to the groups that your directory provisions by SCIM.",

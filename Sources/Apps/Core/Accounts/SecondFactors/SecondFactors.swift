@@ -95,8 +95,8 @@ struct SecondFactors: Sendable {
                 """)
             guard !added.isEmpty else { throw Problem.conflict("This passkey has been added already.") }
             guard old.factors.isEmpty else { return [] }
-            try await transaction.query(
-                "DELETE FROM sessions WHERE user_id = \(user.id) AND id IS DISTINCT FROM \(session)")
+            try await Sessions.delete(
+                where: "user_id = \(user.id) AND id IS DISTINCT FROM \(session)", services, in: transaction)
             try await transaction.query(
                 "UPDATE sessions SET second_factor = coalesce(second_factor, 'own') WHERE id = \(session)")
             return try await writeRecoveryCodes(of: user.id, in: transaction)
@@ -135,7 +135,7 @@ struct SecondFactors: Sendable {
     func reset(_ user: String, by author: Principal, in transaction: Transaction) async throws {
         try await audited(user, by: author, note: "reset", in: transaction) { _, transaction in
             try await deleteAll(of: user, in: transaction)
-            try await transaction.query("DELETE FROM sessions WHERE user_id = \(user)")
+            try await Sessions.delete(where: "user_id = \(user)", services, in: transaction)
         }
     }
 
@@ -189,6 +189,7 @@ struct SecondFactors: Sendable {
         try await Self.lock(user, in: transaction)
         let old = try await status(of: user, in: transaction)
         let value = try await body(old, transaction)
+        try await Revocable.secondFactors.note([user], services.hub, in: transaction)
         let new = summary(try await status(of: user, in: transaction))
         try await AuditLog.record(
             kind: "second-factors", id: user, before: summary(old),

@@ -6,6 +6,7 @@ import JSONDocuments
 ///
 /// It is no `StandbyKind`, so that its signal names no document and all sessions are checked again.
 struct SignInPolicy: ConfigurationKind {
+    static let lastingChanges: LastingChanges = [.creation, .changeAndDeletion]
     static let info = KindInfo(
         path: "sign-in-policies", title: "Sign-in policy", singular: "sign-in policy",
         description: "The roles that need two-factor sign-in. Its one document has the id default.",

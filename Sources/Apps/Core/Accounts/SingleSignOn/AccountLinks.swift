@@ -31,6 +31,7 @@ struct AccountLinks: Sendable {
 
     /// Links or creates the user if necessary, and updates its name and the provider's grant.
     func user(for claims: IdentityClaims, from provider: IdentityProvider, id providerID: String) async throws -> User {
+        try await Revocations(users.services).awaitLost()
         let rights = try claims.rights(by: provider.mappings)
         let source = UserGrant.source(provider: providerID)
         if let user = try await unchangedUser(for: claims, provider, rights, source: source),
@@ -75,7 +76,8 @@ struct AccountLinks: Sendable {
                 try await transaction.query("DELETE FROM user_identities WHERE user_id = \(id)")
                 try await transaction.query(
                     "DELETE FROM user_grants WHERE user_id = \(id) AND source <> \(UserGrant.scim)")
-                try await transaction.query("DELETE FROM sessions WHERE user_id = \(id) AND provider IS NOT NULL")
+                try await Sessions.delete(
+                    where: "user_id = \(id) AND provider IS NOT NULL", users.services, in: transaction)
             }
         }
     }

@@ -28,6 +28,7 @@ struct IdentityProvider: ConfigurationKind {
         let divisions: [String]
     }
 
+    static let lastingChanges: LastingChanges = .changeAndDeletion
     static let info = KindInfo(
         path: "identity-providers", title: "Identity providers", singular: "identity provider",
         description: "Single sign-on with your organization's accounts, by OpenID Connect or SAML.", read: .manageUsers,
@@ -165,7 +166,7 @@ struct IdentityProvider: ConfigurationKind {
         try await users.keepingAdministrator(formerIssuer: formerIssuer, in: transaction) {
             try await users.limitGrants(from: source, to: mapped, in: transaction)
         }
-        try await transaction.query("DELETE FROM sessions WHERE provider = \(id)")
+        try await Sessions.delete(where: "provider = \(id)", services, in: transaction)
         // The next sign-in would restore the grant. The links stay, since they belong to the issuer.
         try await users.deleteGrants(from: source, in: transaction)
     }

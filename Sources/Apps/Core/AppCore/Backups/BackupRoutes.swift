@@ -10,6 +10,13 @@ struct BackupRoutes {
         let id: String
     }
 
+    private struct RevocationPage: APIModel {
+        static let rules = ["sealed": FieldRule(note: "Encrypted. Absent after the last page.")]
+
+        let sealed: String?
+        let nextCursor: String?
+    }
+
     private static let path = "/application-backups"
 
     let backups: Backups
@@ -63,6 +70,17 @@ struct BackupRoutes {
                     .digests(after: call.query["cursor"], limit: call.limit + 1)
                 return ItemList(entries.map { ErasureDigest(id: $0) }, limit: call.limit, cursor: \.id)
             },
+            Route(
+                .get, "/application-revocations", "Read the next revocations and opt-outs, for the key file",
+                access: access, query: [.optional("cursor", .text(1...1_000))]
+            ) { call, _ in try await revocations(call) },
         ]
+    }
+
+    private func revocations(_ call: Call) async throws -> RevocationPage {
+        let revocations = Revocations(call.services)
+        try await revocations.awaitLost()
+        let page = try await revocations.page(after: call.query["cursor"] ?? "", in: call.services.database)
+        return RevocationPage(sealed: page?.sealed, nextCursor: page?.cursor)
     }
 }

@@ -31,13 +31,14 @@ struct BackupScope: Sendable {
             ALTER TABLE restores ADD erasures_known_at timestamptz;
             ALTER TABLE database_rollbacks ADD erasures_known_at timestamptz;
             """,
+            "ALTER TABLE database_rollbacks ADD awaits_revocations boolean",
         ])
     private static let ownTables = [
         "migrations", "backups", "restores", "restore_batches", "erasure_digests", "file_chunks", "backup_runs",
         "database_heartbeats", "database_rollbacks", "rollback_findings", "replaced_files", "routed_inputs",
     ]
     /// Tables that have rows even in an installation that was never used.
-    private static let housekeepingTables = ["feed_positions", "feed_deferred", "jobs"]
+    private static let housekeepingTables = ["feed_positions", "feed_deferred", "jobs", "revocations"]
 
     let migrations: [Migrations]
     private let transientTables: [String]

@@ -19,6 +19,7 @@ struct Restores: Sendable {
 
     private struct Due: Decodable {
         let versions: [String: Int]
+        let fingerprint: String?
         let takenAt: Date?
         let erasuresKnownAt: Date?
         let clusterSurvived: Bool
@@ -51,15 +52,19 @@ struct Restores: Sendable {
         try await !database.query("SELECT FROM restores WHERE state <> 'done'").isEmpty
     }
 
+    /// Call it after a commit that has published ``signal``, because an outage could keep that from this instance.
+    static func discardCopies(_ services: Services) {
+        services.hub.deliver(.signal(signal), to: signal.topic)
+        services.hub.publishReset()
+    }
+
     /// Runs a restore when `finish` asks for it. After a crash, the repeated request starts it again on any instance.
     @Sendable func run() async {
         for await _ in wakeUps.stream {
             do {
                 guard try await services.database.transaction(replaceDatabase) else { continue }
                 logger.notice("the database was restored from a backup")
-                // An outage could keep the notification from this instance.
-                services.hub.deliver(.signal(Self.signal), to: Self.signal.topic)
-                services.hub.publishReset()
+                Self.discardCopies(services)
             } catch {
                 guard !Task.isCancelled else { return }
                 _ = try? await services.database.query(
@@ -141,7 +146,13 @@ struct Restores: Sendable {
             let row = try await transaction.query("SELECT * FROM restores WHERE state = 'running'").first
         else { return false }
         let due = try row.decode(Due.self)
+        let since = due.takenAt ?? services.now - Self.assumedAge
+        let revocations = Revocations(services)
+        try await revocations.keepForRestore(in: transaction)
         let schema = try await RestoreSchema(loading: due.versions, scope.migrations, in: transaction)
+        // Before the erasures, which remove the addresses of opt-outs.
+        let findings = try await revocations.applyToRestored(
+            since: since, fingerprint: due.fingerprint, in: transaction)
         try await erasure.eraseFromRestored(clusterSurvived: due.clusterSurvived, in: transaction)
         try await transaction.run("DELETE FROM restore_batches")
         try await schema.noteReplacedFiles(of: scope.fileTables)
@@ -155,9 +166,11 @@ struct Restores: Sendable {
                 continue
             }
         }
+        let id = Signer.randomID()
         try await DatabaseRollbacks(services).record(
-            .restore, id: Signer.randomID(), since: due.takenAt ?? services.now - Self.assumedAge,
-            clusterSurvived: due.clusterSurvived, erasuresKnownAt: due.erasuresKnownAt, in: transaction)
+            .restore, id: id, since: since, clusterSurvived: due.clusterSurvived, erasuresKnownAt: due.erasuresKnownAt,
+            in: transaction)
+        try await DatabaseRollbacks(services).add(findings, to: id, in: transaction)
         try await transaction.query("UPDATE restores SET state = 'done'")
         try await services.hub.publish(Self.signal, onCommitOf: transaction)
         return true

@@ -21,6 +21,8 @@ package protocol ConfigurationKind: APIModel {
     static var parts: [KindPart] { get }
     /// A sentence about the things that a deleted document comes back without.
     static var lossOnDeletion: String? { get }
+    /// The changes that neither a restore nor lost writes undo. Set it if the documents decide about access.
+    static var lastingChanges: LastingChanges { get }
     /// The division that owns the document; nil shares it with all.
     var division: String? { get }
     /// Describes where the document's secrets are sent. A change discards the stored ones.
@@ -50,6 +52,7 @@ extension ConfigurationKind {
     package static var encryptionFlag: EncryptionFlag? { nil }
     package static var parts: [KindPart] { [] }
     package static var lossOnDeletion: String? { nil }
+    package static var lastingChanges: LastingChanges { [] }
     package var division: String? { nil }
     package var secretDestination: [String] { [] }
     package var newValues: [String] { [] }

@@ -86,7 +86,7 @@ package final class Hub: Sendable {
     private let wakeUps = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
     private let isFollowing = Atomic(false)
     private let stampedTopics = Mutex<Set<String>>([])
-    private let clock: AppClock
+    let clock: AppClock
 
     init(listener: NotificationListener, clock: AppClock) {
         self.listener = listener

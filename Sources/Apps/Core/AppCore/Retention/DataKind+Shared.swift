@@ -57,6 +57,8 @@ extension DataKind {
         withConversation("erased_conversations"),
         consent.tables("erasure_digests", bound: "One hash for each erased address, conversation and mention")
             .tables("doubtful_erasures", bound: "Until you settle the entry"),
+        working.tables("revocations", bound: "One row for each changed user, credential and opt-out")
+            .sweeping(Revocations.expiry),
         working.tables("routed_inputs", bound: "\(InputsInFlight.days) days").sweeping(InputsInFlight.expiry),
         working.tables(RequestLog.table, bound: "1 day").sweeping(RequestLog.expiry),
         working.tables("migrations", "feed_positions", "retention_defaults", "retention_horizons", bound: "Fixed rows")

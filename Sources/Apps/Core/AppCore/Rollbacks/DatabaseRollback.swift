@@ -16,7 +16,7 @@ package struct DatabaseRollback: APIModel {
         "acceptedAt": FieldRule(note: "Absent until an administrator accepts the loss. No campaign starts before."),
     ]
     /// Covers requests that were in flight, and clocks that differ.
-    private static let margin: TimeInterval = 60
+    static let margin: TimeInterval = 60
 
     package let id: String
     package let cause: Cause

@@ -61,6 +61,31 @@ package struct DatabaseRollbacks: Sendable {
     /// Like ``isRepairPending()``, but without a time limit.
     package func isRepairUnfinished() async throws -> Bool { try await isUnrepaired(where: "true") }
 
+    /// Whether lost ``Revocations`` may have yet to be applied. A mere suspicion blocks only for seconds.
+    func awaitsRevocations() async throws -> Bool {
+        try await isUnrepaired(
+            where: "awaits_revocations AND (cause <> 'suspected' OR detected_at > \(services.now - Self.checkWait))")
+    }
+
+    func awaitingRevocations() async throws -> [DatabaseRollback] {
+        try await services.database.query("SELECT * FROM database_rollbacks WHERE awaits_revocations").decode()
+    }
+
+    func didApplyRevocations(_ findings: [RepairFinding], after id: String, in transaction: Transaction) async throws {
+        try await transaction.query("UPDATE database_rollbacks SET awaits_revocations = false WHERE id = \(id)")
+        try await add(findings, to: id, in: transaction)
+    }
+
+    /// Adds findings that concern no conversation.
+    func add(_ findings: [RepairFinding], to id: String, in transaction: Transaction) async throws {
+        try await transaction.query(
+            """
+            INSERT INTO rollback_findings (rollback, conversation, outcome, detail)
+            SELECT \(id), '', * FROM unnest(\(findings.map(\.outcome.rawValue))::text[], \(findings.map(\.detail))::text[])
+            ON CONFLICT DO NOTHING
+            """)
+    }
+
     private func isUnrepaired(where condition: SQL) async throws -> Bool {
         try await !services.database.query(
             """
@@ -96,8 +121,9 @@ package struct DatabaseRollbacks: Sendable {
         let now = services.now
         let rows = try await transaction.query(
             """
-            INSERT INTO database_rollbacks AS old (id, cause, since, detected_at, cluster_survived, erasures_known_at)
-            VALUES (\(id), \(cause.rawValue), \(min(since, now)), \(now), \(clusterSurvived), \(erasuresKnownAt))
+            INSERT INTO database_rollbacks AS old
+                (id, cause, since, detected_at, cluster_survived, erasures_known_at, awaits_revocations)
+            VALUES (\(id), \(cause.rawValue), \(min(since, now)), \(now), \(clusterSurvived), \(erasuresKnownAt), true)
             ON CONFLICT (id) DO UPDATE SET cause = excluded.cause, repaired_at = NULL, phase = DEFAULT, cursor = NULL
             WHERE old.cause = 'suspected' RETURNING *
             """)

@@ -91,7 +91,7 @@ package struct AppInstance: Service {
             [
                 JobQueue.schema, ConfigurationTables.schema, ConfigurationTables.secrets, FeedPositions.schema,
                 ErasedConversations.schema, DeferredEvents.schema, JobQueue.tracing, DoubtfulErasures.schema,
-                DeletedParts.schema, RequestLog.schema,
+                DeletedParts.schema, RequestLog.schema, Revocations.schema,
             ])
         return [core] + features.map { Migrations(feature: $0.name, $0.migrations) }
     }
@@ -118,7 +118,8 @@ package struct AppInstance: Service {
         let restores = Restores(scope, erasure, services, logger)
         registry.routes +=
             BackupRoutes(backups: backups).routes + RestoreRoutes(restores: restores, logger: logger).routes
-        registry.backgroundTasks += [backups.releaseSnapshots, restores.run]
+        registry.backgroundTasks += [backups.releaseSnapshots, restores.run, RevocationSender(services: services).run]
+        registry.jobs.append(Revocations(services).backfill)
         if let move = FileMove(scope, services) {
             registry.backgroundTasks.append {
                 if let summary = await move.runUntilDone(services.failures) { logger.notice("\(summary)") }

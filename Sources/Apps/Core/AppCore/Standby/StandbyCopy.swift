@@ -131,7 +131,10 @@ package final class StandbyCopy<Value: Sendable>: Sendable {
         while entries.withLock({ $0.lastSatisfied < target }) {
             try await loading.value(for: 0) { [self] in
                 guard let next = entries.withLock({ $0.nextLoad(now: services.now) }) else { return }
-                let found = try await services.failingFast { try await self.load(next.keys) }
+                let found = try await services.failingFast {
+                    try await Revocations(self.services).awaitLost()
+                    return try await self.load(next.keys)
+                }
                 entries.withLock { $0.finish(next, with: found) }
             }
         }

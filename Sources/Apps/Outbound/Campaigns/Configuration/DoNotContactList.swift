@@ -7,6 +7,7 @@ import JSONDocuments
 
 /// Numbers and addresses that campaigns and agents leave alone: stored here, or known to a provider.
 package struct DoNotContactList: ConfigurationKind {
+    package static let lastingChanges: LastingChanges = .creation
     package static let info = KindInfo.outbound(
         "do-not-contact-lists", "Do-not-contact lists", "do-not-contact list",
         "Numbers and email addresses that campaigns and agents leave alone.")

@@ -90,6 +90,7 @@ struct DoNotContactStore {
             SET expires_at = excluded.expires_at, source = excluded.source, time = excluded.time
             WHERE old.expires_at < coalesce(excluded.expires_at, 'infinity') RETURNING id, xmax = 0 AS is_new
             """)
+        try await Revocable.doNotContact.note(changed.keys.map { "\(list) \($0)" }, hub, in: database)
         guard changed.count <= Self.signalLimit else {
             try await hub.publish(Signal("imported", on: Self.topic, ["list": list]), onCommitOf: database)
             return changed
@@ -131,8 +132,10 @@ struct DoNotContactStore {
     /// Returns whether the entry existed.
     func delete(_ id: String, hub: Hub) async throws -> Bool {
         try await hub.publish(Signal("removed", on: Self.topic, ["list": list]), onCommitOf: database)
-        return try await !database.query("DELETE FROM do_not_contact WHERE list = \(list) AND id = \(id) RETURNING 1")
-            .isEmpty
+        return try await !Revocable.doNotContact.note(
+            after: "DELETE FROM do_not_contact WHERE list = \(list) AND id = \(id) RETURNING list || ' ' || id AS key",
+            hub, in: database
+        ).isEmpty
     }
 
     static func deleteAll(of list: String, in transaction: Transaction) async throws {

@@ -4,6 +4,7 @@ import JSONDocuments
 
 /// A SIP phone that registers with its id as its user name.
 package struct DeskPhone: ConfigurationKind {
+    package static let lastingChanges: LastingChanges = .changeAndDeletion
     package static let info = KindInfo(
         path: "desk-phones", title: "Desk phones", singular: "desk phone",
         description: "SIP phones, which register with their id and password.", read: .readTelephony,

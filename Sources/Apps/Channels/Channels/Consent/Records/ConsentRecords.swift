@@ -145,6 +145,8 @@ package struct ConsentRecords: Sendable {
             ON CONFLICT DO NOTHING RETURNING fingerprint
             """)
         var new: Set<String> = Set(try added.map { try $0.get("fingerprint") })
+        let withdrawn = entries.filter { $0.action != .granted }.map(\.fingerprint).filter(new.contains)
+        try await Revocable.withdrawnConsent.note(withdrawn, services.hub, in: database)
         try await applyLaterOptOuts(to: entries.filter { $0.action == .granted }, at: now)
         return entries.map { new.remove($0.fingerprint) != nil }
     }

@@ -1,0 +1,32 @@
+import AppCore
+import Database
+
+extension ContactLists: RevocationSource {
+    package static let revocables = [Revocable.doNotContact]
+}
+
+extension Revocable {
+    /// The key is `list id`. A deletion only cancels an addition of the lost period, so a restore removes no entry.
+    static let doNotContact = Revocable(
+        "do-not-contact", state: "SELECT to_jsonb(entry) - 'address' - 'id' - 'list' \(sql: notedEntry)",
+        address: "SELECT entry.address \(sql: notedEntry)",
+        history: "SELECT list || ' ' || id AS key, time FROM do_not_contact"
+    ) { lost, _, transaction in
+        try await transaction.mend(
+            "Do-not-contact entries",
+            with: """
+                INSERT INTO do_not_contact AS old (id, list, address, expires_at, source, time)
+                SELECT split_part(key, ' ', 2), list.id, lost.address, entry.expires_at, entry.source, entry.time
+                FROM (\(sql: lost)) AS lost
+                JOIN configuration list ON kind = \(DoNotContactList.info.path) AND list.id = split_part(key, ' ', 1),
+                    jsonb_populate_record(NULL::do_not_contact, state) AS entry WHERE state IS NOT NULL
+                ON CONFLICT (id, list) DO UPDATE
+                SET expires_at = excluded.expires_at, source = excluded.source, time = excluded.time
+                WHERE old.expires_at < coalesce(excluded.expires_at, 'infinity')
+                """)
+    }
+
+    private static let notedEntry: SQL = """
+        FROM do_not_contact AS entry WHERE id = split_part(noted.key, ' ', 2) AND list = split_part(noted.key, ' ', 1)
+        """
+}
