@@ -13,7 +13,7 @@ import psutil
 
 from support.ports import reserve_port
 from support.processes import Child, temporary_folder
-from support.waiting import until
+from support.waiting import until, until_equal
 
 PASSWORD = "password-of-the-test-database"
 
@@ -74,6 +74,13 @@ class Postgres:
         """Runs each statement in a transaction of its own, and returns the output."""
         command = ["psql", self.url, "-qAt", "-v", "ON_ERROR_STOP=1", *(f"--command={text}" for text in statements)]
         return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
+
+    def stop_replicating_to(self, standby: "Postgres") -> None:
+        """Lets the standby catch up, and then lose all later writes."""
+        position = self.execute("SELECT pg_current_wal_lsn()")
+        until_equal(lambda: standby.execute(f"SELECT pg_last_wal_replay_lsn() >= '{position}'"), "t")
+        standby.execute("ALTER SYSTEM SET primary_conninfo = ''", "SELECT pg_reload_conf()")
+        until_equal(lambda: self.execute("SELECT count(*) FROM pg_stat_replication"), "0")
 
     def set_read_only(self, value: str) -> None:
         """Takes `on` or `off`. Open sessions follow the setting too."""

@@ -33,7 +33,8 @@ extension Revocable {
             """)
         try await transaction.query(
             """
-            INSERT INTO recovery_codes SELECT key, jsonb_array_elements_text(state->'codes') FROM (\(sql: known)) AS known
+            INSERT INTO recovery_codes
+            SELECT key, jsonb_array_elements_text(state->'codes') FROM (\(sql: known)) AS known
             """)
         return try await transaction.query(known).map {
             RepairFinding(.mended, "The user \(try $0.get("key", as: String.self)) has their newest second factors.")

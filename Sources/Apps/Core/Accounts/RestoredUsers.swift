@@ -59,8 +59,9 @@ struct RestoredUsers {
             """
             UPDATE users SET roles = coalesce(newest.roles, '{}'), divisions = coalesce(newest.divisions, '{}'),
                 disabled = coalesce(newest.disabled, true), password_hash = newest.password_hash, email = newest.email,
-                username = CASE WHEN EXISTS (SELECT FROM users other WHERE lower(other.username) = lower(newest.username)
-                    AND other.id <> users.id) THEN users.username ELSE coalesce(newest.username, users.username) END
+                username = CASE WHEN EXISTS (SELECT FROM users other
+                        WHERE lower(other.username) = lower(newest.username) AND other.id <> users.id)
+                    THEN users.username ELSE coalesce(newest.username, users.username) END
             FROM jsonb_populate_record(NULL::users, \(sql: state)) AS newest WHERE users.id = \(id)
             """)
     }
@@ -69,8 +70,10 @@ struct RestoredUsers {
         func list(_ field: String) -> SQL { "ARRAY(SELECT jsonb_array_elements_text(\(sql: state) -> \(field)::text))" }
         try await transaction.query("DELETE FROM user_grants WHERE user_id = \(id)")
         try await transaction.query(
-            "INSERT INTO user_grants SELECT * FROM jsonb_populate_recordset(NULL::user_grants, \(sql: state) -> 'grants')"
-        )
+            """
+            INSERT INTO user_grants
+            SELECT * FROM jsonb_populate_recordset(NULL::user_grants, \(sql: state) -> 'grants')
+            """)
         try await transaction.query(
             """
             DELETE FROM user_identities

@@ -20,13 +20,6 @@ def wait_for_heartbeats(postgres: Postgres) -> None:
     until(lambda: int(postgres.execute(BEATS)) > first + 1, "two heartbeats")
 
 
-def stop_replication(primary: Postgres, standby: Postgres) -> None:
-    position = primary.execute("SELECT pg_current_wal_lsn()")
-    until_equal(lambda: standby.execute(f"SELECT pg_last_wal_replay_lsn() >= '{position}'"), "t")
-    standby.execute("ALTER SYSTEM SET primary_conninfo = ''", "SELECT pg_reload_conf()")
-    until_equal(lambda: primary.execute("SELECT count(*) FROM pg_stat_replication"), "0")
-
-
 @pytest.mark.parametrize("instance_survives", [True, False])
 def test_lost_writes_raise_an_alert_and_conversations_continue(instance_survives: bool) -> None:
     with Stack() as stack, Postgres() as primary, Postgres(standby_of=primary) as standby:
@@ -38,7 +31,7 @@ def test_lost_writes_raise_an_alert_and_conversations_continue(instance_survives
         ):
             agent = ChannelAgent(centre, centre.queue())
             bridge.connect(centre.queue())
-            stop_replication(primary, standby)
+            primary.stop_replicating_to(standby)
             bridge.write(zoe := bridge.new_customer(), "Hello")
             agent.accept()
             agent.expect_delivery(agent.reply("Sent"), "sent")
@@ -83,7 +76,7 @@ def test_a_reply_waits_for_the_repair_also_of_what_a_former_primary_took_after_t
             agent = ChannelAgent(centre, centre.queue())
             bridge.connect(centre.queue())
             wait_for_heartbeats(primary)
-            stop_replication(primary, standby)
+            primary.stop_replicating_to(standby)
             standby.execute("SELECT pg_promote()")
             counts = "SELECT count(*), count(repaired_at) FROM database_rollbacks WHERE cause = 'lostWrites'"
             with Instance(stack, database={"url": standby.url}, outbound=outbound):
@@ -109,7 +102,7 @@ def test_promoting_an_asynchronous_standby_counts_as_a_loss_that_nothing_else_sh
         with Instance(stack, database={"url": url}, parts=[]) as apps:
             wait_for_heartbeats(primary)
             apps.kill()
-            stop_replication(primary, standby)
+            primary.stop_replicating_to(standby)
             with primary.stopped():
                 standby.execute("SELECT pg_promote()")
                 apps.launch()

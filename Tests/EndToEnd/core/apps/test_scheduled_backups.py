@@ -14,6 +14,7 @@ from support.fixtures import own_stack
 from support.lost_archives import FIRST_FILE, has_gap, long_journey
 from support.processes import program
 from support.stack import Stack
+from support.tandemctl import Tandemctl
 from support.waiting import until, until_equal
 
 stack = own_stack()
@@ -157,3 +158,14 @@ def test_a_backup_with_a_gap_is_kept_and_reported_and_the_last_whole_one_does_no
         path, _, seconds = gap.rpartition("/")
         gaps.write_text(f"{path}/{int(seconds) - 8 * 86_400}\n")
         assert "No backup is due" in run(stack, folder, "a")
+
+
+@pytest.mark.parametrize("arguments", [("create", "backup", "--keys", "keys"), ("keys", "keys")])
+def test_nothing_is_written_without_encryption_unless_that_is_asked_for(
+    stack: Stack, tmp_path: Path, arguments: tuple[str, ...]
+) -> None:
+    ctl = Tandemctl(tmp_path, stack.url, stack.token("admin"))
+
+    assert "--identity" in ctl("backup", *arguments, status=2)
+    assert "Choose --identity or" in ctl("backup", *arguments, "--identity", "key", "--unencrypted", status=2)
+    assert list(tmp_path.iterdir()) == []

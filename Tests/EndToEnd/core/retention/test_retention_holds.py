@@ -191,7 +191,7 @@ def test_a_new_period_first_gives_the_cluster_the_protections_that_it_lacks(stac
 
 
 def test_a_protected_interaction_outlasts_the_period_of_conversations(stack, centre, quality):
-    quality.policy(retain={"days": 30})
+    quality.policy(retain={"days": 1})
     protected, other = quality.chat(), quality.chat()
     quality.admin.api.put(f"{path_of(protected)}/protection", {"reason": "Complaint"})
     until_equal(lambda: stack.admin.get("/legal-holds/conversations")["items"], [{"id": protected["conversation"]}])

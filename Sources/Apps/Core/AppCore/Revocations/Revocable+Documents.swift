@@ -73,7 +73,8 @@ extension Revocable {
             INSERT INTO configuration AS old VALUES (\(name.kind), \(name.id), \(version), \(state["division"]?.text),
                 \(text), \(state["text"]?.text ?? ""), \(state["secrets"]?.text))
             ON CONFLICT (kind, id) DO UPDATE SET version = excluded.version, document = excluded.document,
-                secrets = excluded.secrets, division = CASE WHEN \(isWhole) THEN excluded.division ELSE old.division END,
+                secrets = excluded.secrets,
+                division = CASE WHEN \(isWhole) THEN excluded.division ELSE old.division END,
                 search_text = CASE WHEN \(isWhole) THEN excluded.search_text ELSE old.search_text END
             """)
         return RepairFinding(.mended, "The setting \(key) has its newest content, not that from before the loss.")

@@ -49,7 +49,8 @@ package struct Revocations: Sendable {
                 guard let history = kind.history else { continue }
                 let statement: SQL = """
                     INSERT INTO revocations (kind, key, state, number)
-                    SELECT \(kind.name)::text, noted.key, (\(sql: kind.state))::jsonb, extract(epoch FROM noted.time) * 1000
+                    SELECT \(kind.name)::text, noted.key, (\(sql: kind.state))::jsonb,
+                        extract(epoch FROM noted.time) * 1000
                     FROM (SELECT key, max(time) AS time FROM (\(sql: history)) AS history
                         WHERE time > \(services.now - Self.backfillPeriod) GROUP BY key) AS noted
                     ON CONFLICT DO NOTHING
@@ -131,8 +132,8 @@ package struct Revocations: Sendable {
         try await database.query(
             """
             INSERT INTO revocations AS old (kind, key, number, state, address, is_sent, is_lost)
-            SELECT entry->>0, entry->>1, (entry->>2)::bigint, nullif(entry->3, 'null'), entry->>4, \(isFromCluster)::boolean,
-                true
+            SELECT entry->>0, entry->>1, (entry->>2)::bigint, nullif(entry->3, 'null'), entry->>4,
+                \(isFromCluster)::boolean, true
             FROM jsonb_array_elements(\(entries)::text::jsonb) AS entry ORDER BY 1, 2
             ON CONFLICT (kind, key) DO UPDATE SET number = excluded.number, state = excluded.state, is_lost = true,
                 is_sent = excluded.is_sent, address = coalesce(excluded.address, old.address)

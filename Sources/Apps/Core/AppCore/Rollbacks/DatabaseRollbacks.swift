@@ -81,7 +81,8 @@ package struct DatabaseRollbacks: Sendable {
         try await transaction.query(
             """
             INSERT INTO rollback_findings (rollback, conversation, outcome, detail)
-            SELECT \(id), '', * FROM unnest(\(findings.map(\.outcome.rawValue))::text[], \(findings.map(\.detail))::text[])
+            SELECT \(id), '', *
+            FROM unnest(\(findings.map(\.outcome.rawValue))::text[], \(findings.map(\.detail))::text[])
             ON CONFLICT DO NOTHING
             """)
     }
