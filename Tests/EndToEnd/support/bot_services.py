@@ -194,6 +194,8 @@ class Dialogflow(BotService):
     PATH = ""
     # The known fields of a request's objects.
     FIELDS: Json = None
+    # The seconds by which a client's clock may differ.
+    leeway = 60.0
 
     def __init__(self) -> None:
         super().__init__()
@@ -232,9 +234,9 @@ class Dialogflow(BotService):
 
     def _grant(self, form: dict[str, str]) -> Reply:
         audience = "https://oauth2.googleapis.com/token"
-        options = {"audience": audience, "issuer": self.ACCOUNT, "options": {"require": ["exp", "iat"]}, "leeway": 60}
+        options = {"audience": audience, "issuer": self.ACCOUNT, "options": {"require": ["exp", "iat"]}}
         try:
-            claims = jwt.decode(form["assertion"], self.key.public_key(), ["RS256"], **options)
+            claims = jwt.decode(form["assertion"], self.key.public_key(), ["RS256"], leeway=self.leeway, **options)
         except jwt.InvalidTokenError:
             return Reply({"error": "invalid_grant", "error_description": "Invalid JWT Signature."}, 400)
         assert form["grant_type"] == "urn:ietf:params:oauth:grant-type:jwt-bearer"
