@@ -4,6 +4,7 @@ extension TandemClient {
     private struct CustomerLink: Encodable {
         let customer: String
         let unverified: Bool?
+        let basis: CustomerBasis?
     }
 
     public func customer(_ id: String) async throws -> Customer { try await get(["customers", id]) }
@@ -53,12 +54,15 @@ extension TandemClient {
         try await get(["conversations", id, "customer"])
     }
 
-    /// - Parameter unverified: true if the person has only claimed to be this customer. Needs version floor 3.
+    /// - Parameters:
+    ///   - unverified: true if the person has only claimed to be this customer.
+    ///   - basis: how the person is known. Needs version floor 4.
     @discardableResult
     public func linkCustomer(
-        _ customer: String, toConversation id: String, unverified: Bool? = nil
+        _ customer: String, toConversation id: String, unverified: Bool? = nil, basis: CustomerBasis? = nil
     ) async throws -> Conversation {
-        try await put(["conversations", id, "customer"], CustomerLink(customer: customer, unverified: unverified))
+        let link = CustomerLink(customer: customer, unverified: unverified, basis: basis)
+        return try await put(["conversations", id, "customer"], link)
     }
 
     /// Returns the customers among `ids`, or with an identifier, that the caller may see.

@@ -158,9 +158,9 @@ extension CentreState {
     ) {
         guard let id = treatment(of: work, facts), let treatment = treatments[id]?.document else { return }
         work.queue = queue ?? work.queue
-        // The greeting must not show a customer's record to a person who has only typed their address.
+        // The greeting must not show a customer's record to a person who has not proved to be that customer.
         let claimed = CustomerProfile(name: work.attributes.first { $0.name == "visitorName" }?.value)
-        let applied = AppliedTreatment(id, treatment, of: work, work.isUnverified ? claimed : facts?.profile)
+        let applied = AppliedTreatment(id, treatment, of: work, work.basis.isProof ? facts?.profile : claimed)
         work.treatment = applied
         work.routing.agentMessage = applied.agentMessage
         work.routing.priority = Int32(clamping: Int64(work.routing.priority) + Int64(priority ?? treatment.priority))

@@ -69,6 +69,7 @@ public enum ConversationEvent: WireValue, Equatable {  // wire: since=23
     case shelved(QueueID)  // wire: tag=40 since=24
     case subjectSet(String)  // wire: tag=41 since=24
     case verificationSet(LinkVerification)  // wire: tag=42 since=25
+    case basisSet(IdentityBasis)  // wire: tag=53 since=26
     case unlinked(dropping: [String])  // wire: tag=43 since=25 dropping.limit=NewConversation.attributeLimit
     case protectionSet(Bool)  // wire: tag=44 since=25
     case retentionSet(Bool)  // wire: tag=52 since=26

@@ -93,6 +93,7 @@ package struct ConversationTurn {
         case .claimKey: break
         case .identify(let customer): return link(to: customer, isVerified: true)
         case .claim(let customer): return link(to: customer, isVerified: false)
+        case .link(let customer, let basis): return link(to: customer, isVerified: !basis.isClaim, by: basis)
         case .unlink(let customer, let names): return unlink(from: customer, dropping: names)
         case .addTask(let task, let customer): return addTask(task, startedWith: customer)
         case .protect(let isProtected): return protect(isProtected)

@@ -245,6 +245,7 @@ public struct ConversationState: Entity, Equatable {
             work?.identification = .known(customer)
             work?.routing.customer = customer
         case .verificationSet(let verification): work?.verification = verification
+        case .basisSet(let basis): work?.statedBasis = basis
         case .unlinked(let names): work?.unlink(dropping: names)
         case .taskAdded(let task): work?.tasks.append(task)
         case .protectionSet(let isProtected): work?.isProtected = isProtected

@@ -25,7 +25,7 @@ extension ConversationTurn {
                 before = state.restored(from: bytes) ?? before
                 if state.isOpen { step = .began(state.id, treatment: nil) }
             case .reopened(let next) where next.followUp != nil: step = .resumed(state.id)
-            case .created, .reopened: step = .began(state.id, treatment: work.treatment?.id)
+            case .created, .reopened: step = .began(state.id, treatment: isRouted ? work.treatment?.id : nil)
             case .identified: step = state.endReason.map(finished) ?? .began(state.id, treatment: nil)
             case .ended(let reason): step = finished(as: reason)
             default: break
@@ -94,8 +94,11 @@ extension ConversationTurn {
         return entries
     }
 
+    /// A person who only claims to be the customer must not change how the customer is routed next time.
+    private var isRouted: Bool { state.work?.basis.allowsRouting ?? false }
+
     private func finished(as reason: EndReason) -> ContactStep {
-        .ended(state.id, isAbandoned: reason == .abandoned, agent: state.lastAgent)
+        .ended(state.id, isAbandoned: isRouted && reason == .abandoned, agent: isRouted ? state.lastAgent : nil)
     }
 
     private func begun(_ work: NewConversation, isByCentre: Bool = false) -> [JourneyEvent] {

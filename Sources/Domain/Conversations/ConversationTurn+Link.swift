@@ -3,13 +3,14 @@ internal import Primitives
 /// Makes, confirms and undoes the link between a conversation and its customer.
 extension ConversationTurn {
     @discardableResult
-    mutating func link(to customer: CustomerID, isVerified: Bool) -> ConversationReply {
+    mutating func link(to customer: CustomerID, isVerified: Bool, by basis: IdentityBasis? = nil) -> ConversationReply {
         guard let work = state.work else { return .unknown }
         let current = work.identification.customer
         guard !state.isErased, current == nil || current == customer, isVerified || !work.ignoresClaims else {
             return take(.view)
         }
         setVerification(isUnverified: !isVerified)
+        if let basis, basis != work.statedBasis { log(.basisSet(basis)) }
         if current == nil {
             log(.identified(customer))
             updateTicket()

@@ -14,7 +14,7 @@ extension ConversationTurn {
             // No agent would read the message in an interaction that is ending, so reopen afterwards.
             if state.next == nil { log(.followed(next)) }
         } else if before.identification.customer == nil, let customer = next.identification.customer {
-            link(to: customer, isVerified: !next.isUnverified)
+            link(to: customer, isVerified: !next.isUnverified, by: next.statedBasis)
         }
         return .located(state.ticket, state.currentQueue)
     }

@@ -116,6 +116,8 @@ extension GoldenBytes {
           2b0105656d61696c
         conversation event taskAdded
           3003772d31
+        conversation event basisSet
+          3502
         conversation event protectionSet
           2c01
         conversation event retentionSet
@@ -274,6 +276,8 @@ extension GoldenBytes {
           2b05702d7a6f650105656d61696c
         conversation command addTask
           3003772d310105702d7a6f65
+        conversation command link
+          3305702d7a6f6507
         conversation command protect
           2c01
         conversation command retain

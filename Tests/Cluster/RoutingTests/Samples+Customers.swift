@@ -22,6 +22,7 @@ extension Samples {
 
     static let linkCommands: [ConversationCommand] = [
         .claim(zoe), .unlink(zoe, dropping: ["email"]), .addTask(ConversationID("w-1"), customer: zoe),
+        .link(zoe, .signIn),
     ]
     static let protectionCommands: [ConversationCommand] = [.protect(true), .retain(true)]
     static let checkedCommands: [ConversationCommand] = [
@@ -38,6 +39,7 @@ extension Samples {
     ]
     static let linkEvents: [ConversationEvent] = [
         .verificationSet(.confirmed), .unlinked(dropping: ["email"]), .taskAdded(ConversationID("w-1")),
+        .basisSet(.callerNumber),
     ]
 
     static let orders = EventType(purpose: "Help with orders", keepDays: 90)

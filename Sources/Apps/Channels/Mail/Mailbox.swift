@@ -47,6 +47,9 @@ struct Mailbox: ChannelAccount {
         "authenticationServer": FieldRule(
             .text(1...253), title: "Server that checks senders",
             note: "Its id in Authentication-Results, such as mx.example.com. Google's and Microsoft's are known."),
+        "routeByClaim": FieldRule(
+            title: "Route by unverified addresses",
+            note: "Anyone who enters a customer's address in a form then gets that customer's priority and last agent."),
     ])
 
     let name: String
@@ -68,6 +71,7 @@ struct Mailbox: ChannelAccount {
     let lists: Handling
     let staffDomains: [String]?
     let authenticationServer: String?
+    let routeByClaim: Bool?
     let routing: ChannelRouting
     let division: String?
     let sendingLimits: SendingLimits?
@@ -143,6 +147,8 @@ struct Mailbox: ChannelAccount {
         }
         return problems + providerProblems
     }
+
+    var senderBasis: CustomerBasis { .senderAddress }
 
     func contact(of address: String, _ context: ChannelContext) -> NewConversation.Contact { .init(email: address) }
 

@@ -29,6 +29,9 @@ extension SMSAccount {
         return Self.normalized(number) == nil ? [FieldProblem("/number", "must be \(forms)")] : []
     }
 
+    /// Many gateways let a sender choose any number.
+    var senderBasis: CustomerBasis { .senderAddress }
+
     func contact(of address: String, _ context: ChannelContext) -> NewConversation.Contact {
         address.hasPrefix("+") ? .init(phone: address) : .init(handle: "\(Self.channel):\(address)")
     }

@@ -18,6 +18,10 @@ struct ScriptState: APIModel {
     var contact: String?
     /// The attributes that name the record or matches which a CRM connector has found.
     var found: [String: String]?
+    /// The customer whose unverified identifiers that search has used; empty if they matched none.
+    var claimedCustomer: String?
+    /// The id of the record that an agent has named.
+    var namedRecord: String?
 }
 
 struct ScriptCall: APIModel {

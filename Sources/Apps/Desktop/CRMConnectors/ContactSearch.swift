@@ -19,7 +19,7 @@ struct ContactSearch {
 
     init(_ connector: CRMConnector, _ conversation: Conversation, _ services: Services) async throws {
         var profile: Customer?
-        if conversation.customerId != nil {
+        if conversation.customerId != nil, conversation.customerUnverified != true {
             let id = conversation.id
             profile = try await services.connectorClient.ifPresent { try await $0.customer(ofConversation: id) }
         }
@@ -42,8 +42,17 @@ struct ContactSearch {
             matches = byEmail ?? []
             if matches.isEmpty, byPhone == nil || byEmail == nil { throw Inconclusive() }
         }
-        try await links.store(matches: matches, of: conversation.id)
+        try await links.store(matches: matches, of: conversation)
         return try await links.read(conversation)
+    }
+
+    /// Returns the record on which the conversation is logged. After a mere claim, an agent must have chosen it.
+    func recordToLog() async throws -> ContactLink? {
+        guard conversation.customerUnverified != true else {
+            let known = try await ContactLinks(services).read(conversation)
+            return known.isChosen ? known : nil
+        }
+        do { return try await run() } catch is Inconclusive { return nil }
     }
 
     /// Returns nil if the search is inconclusive. Several matches are not, because the agent then chooses.

@@ -64,12 +64,7 @@ struct LogDelivery {
             return try await fail(.failed, "The connector has no actions that find and create an entry.")
         }
         let search = try await ContactSearch(connector, conversation, services)
-        let contact: ContactLink?
-        do {
-            contact = try await search.run()
-        } catch is ContactSearch.Inconclusive {
-            contact = nil
-        }
+        let contact = try await search.recordToLog()
         var inputs = content.inputs
         let about = [
             "contactId": contact?.id, "contactType": contact?.type, "phone": search.phone, "email": search.email,

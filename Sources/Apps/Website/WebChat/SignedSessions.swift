@@ -77,9 +77,9 @@ struct SignedSessions: Sendable {
                 customer = try await thread.cluster.createCustomer(fields, key: "web-\(session.id)")
             }
             guard let customer else { return }
-            try await thread.cluster.linkCustomer(customer.id, toConversation: conversation.id, unverified: false)
+            try await thread.cluster.linkCustomer(customer.id, toConversation: conversation.id, basis: .signIn)
         } catch let error as TandemError where error.status == 409 || error.status == 422 {
-            // An agent has linked another customer, or the version floor is below 3. The link stays as it is.
+            // An agent has linked another customer. The link stays as it is.
         }
     }
 }

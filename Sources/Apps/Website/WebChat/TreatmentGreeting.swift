@@ -17,7 +17,7 @@ struct TreatmentGreeting {
 
     let cluster: TandemClient
 
-    /// - Parameter hidingRecord: the visitor has only typed an address, and must learn nothing about its customer.
+    /// - Parameter hidingRecord: the visitor is routed by a typed address, and must learn nothing about its customer.
     func text(for conversation: Conversation, hidingRecord: Bool) async -> String? {
         guard let greeting = conversation.treatment?.message?.trimmed else { return nil }
         guard hidingRecord else { return greeting }

@@ -209,6 +209,9 @@ struct VisitorThread: Sendable {
         if session.subject != nil {
             request.customer = try await contact(of: session)
             request.customerUnverified = false
+            request.customerBasis = .signIn
+        } else if request.customer != nil, deployment.routeByClaim == true || !deployment.greetVerifiedOnly {
+            request.customerBasis = .routedClaim
         }
         if program != nil { request.lease = FlowChannel.lease }
         LanguageRouting(services).prefer(in: &request)
@@ -231,7 +234,7 @@ struct VisitorThread: Sendable {
         } else if !session.conversations.contains(conversation.id),
             let greeting = await TreatmentGreeting(cluster: cluster).text(
                 for: conversation,
-                hidingRecord: deployment.greetVerifiedOnly && session.subject == nil && request.customer != nil)
+                hidingRecord: deployment.greetVerifiedOnly && request.customerBasis == .routedClaim)
         {
             let variant = deployment.translations.text(greeting, in: conversation.language)
             try await cluster.postOnce(variant, in: conversation.id, key: "greeting")
@@ -292,9 +295,10 @@ struct VisitorThread: Sendable {
             request.skills = target.skills.map { SkillRequest($0) }
         }
         request.customer = details.email?.trimmed.map { NewConversation.Contact(email: $0) }
-        // These names choose the agent's script, the CRM record or the route, so a visitor must not set them.
+        // These names choose the agent's script, the CRM record or the route, or vouch for the visitor.
         var attributes = (details.attributes ?? [:]).filter {
-            !["script", LanguageRouting.attribute].contains($0.key) && !$0.key.hasPrefix("crm")
+            !["script", LanguageRouting.attribute, Authentication.attribute].contains($0.key)
+                && !$0.key.hasPrefix("crm")
                 && Referral.Attribute(rawValue: $0.key) == nil
         }
         for (name, value) in referral?.attributes ?? [:] { attributes[name.rawValue] = value }

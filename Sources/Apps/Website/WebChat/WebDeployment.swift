@@ -40,9 +40,12 @@ package struct WebDeployment: StandbyKind {
         "askName": FieldRule(title: "Ask for a name", note: "Shown before the first message.", standard: true),
         "askEmail": FieldRule(
             title: "Ask for an email address", note: "It identifies the customer without proof.", standard: true),
+        "routeByClaim": FieldRule(
+            title: "Route by typed addresses",
+            note: "Anyone who types a customer's address then gets that customer's priority and last agent."),
         "greetVerifiedOnly": FieldRule(
             title: "No personal greeting for typed addresses",
-            note: "A treatment's greeting can reveal a customer's segment to anyone who types their address.",
+            note: "Without it, anyone who types a customer's address gets that customer's treatment and greeting.",
             standard: true),
         "topics": FieldRule(
             title: "Subjects", note: "Visitors choose one if there are several.", count: 1...20, unique: "id"),
@@ -111,6 +114,7 @@ package struct WebDeployment: StandbyKind {
     let position: Position
     let askName: Bool
     let askEmail: Bool
+    let routeByClaim: Bool?
     let greetVerifiedOnly: Bool
     let topics: [WebTopic]
     let flow: String?

@@ -48,6 +48,10 @@ public struct Conversation: Decodable, Sendable {
     public let customerId: String?
     /// True if the person has only claimed to be this customer, for example by typing an address.
     public let customerUnverified: Bool?
+    /// How the person is known to be this customer.
+    public let customerBasis: CustomerBasis?
+    /// True if that is a proof. Only then may the person be told the customer's stored data.
+    public let customerProved: Bool?
     /// The `email`, `phone`, `handle` and `externalId` that the conversation was created with.
     public let customer: [String: String]?
     /// The number of the newest message.
@@ -74,6 +78,9 @@ public struct Conversation: Decodable, Sendable {
 
     public var stateValue: ConversationState { ConversationState(rawValue: state) }
     public var mediaTypeValue: MediaType { MediaType(rawValue: mediaType) }
+
+    /// Whether the customer's record may decide its route.
+    public var routesByCustomer: Bool { customerId != nil && customerBasis != .claim }
 
     /// Whether its content was erased together with its customer.
     public var isErased: Bool { identification == "forgotten" }

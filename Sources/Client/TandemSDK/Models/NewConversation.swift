@@ -48,6 +48,8 @@ public struct NewConversation: Encodable, Sendable {
     public var customer: Contact?
     /// True if the person has only claimed these identifiers. Needs version floor 3.
     public var customerUnverified: Bool?
+    /// How the person is known. Needs version floor 4.
+    public var customerBasis: CustomerBasis?
     public var attributes: [String: String]?
     /// The caller's own name for the conversation; a second request with it returns the first conversation.
     public var externalId: String?

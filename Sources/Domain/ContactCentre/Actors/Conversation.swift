@@ -56,6 +56,12 @@ public distributed actor Conversation: EntityActor {
         try await send(.retain(isRetained)) == .done
     }
 
+    /// Links the conversation, or changes the basis of its link. Returns nil if there is no such conversation.
+    public distributed func link(to customer: CustomerID, by basis: IdentityBasis) async throws -> ConversationView? {
+        guard case .view(let view) = try await send(.link(customer, basis)) else { return nil }
+        return view
+    }
+
     /// Gives an anonymous conversation an unverified link. Returns the result, or nil if there is no such conversation.
     public distributed func claim(toBe customer: CustomerID) async throws -> ConversationView? {
         guard case .view(let view) = try await send(.claim(customer)) else { return nil }

@@ -42,7 +42,7 @@ public struct CustomerResolver {
         return nil
     }
 
-    /// Sets the customer, last agent and treatment, and applies decision tables.
+    /// Sets the customer, last agent and treatment, and applies decision tables. A claim is routed as anonymous.
     ///
     /// If a lookup or a table fails, marks the work as degraded so it is still routed.
     func classify(_ work: inout NewConversation, for request: ConversationRequest) async {
@@ -58,7 +58,7 @@ public struct CustomerResolver {
             work.routing.targets.lastAgent == nil && centre.queues[work.queue]?.document.routing.lastAgent != nil
         }
         var known: CustomerView?
-        if let customer = work.identification.customer,
+        if let customer = work.identification.customer, work.basis.allowsRouting,
             needsLastAgent(work) || !centre.treatments.isEmpty || tables.lineTable(of: work) != nil
         {
             do {

@@ -147,6 +147,10 @@ extension ConversationEvent {
             writer.require(.v25)
             writer.write(42 as UInt8)
             value0.encode(into: &writer)
+        case .basisSet(let value0):
+            writer.require(.v26)
+            writer.write(53 as UInt8)
+            value0.encode(into: &writer)
         case .unlinked(let value0):
             writer.require(.v25)
             writer.write(43 as UInt8)
@@ -243,6 +247,7 @@ extension ConversationEvent {
         case 40: self = .shelved(try reader.read())
         case 41: self = .subjectSet(try reader.readString())
         case 42: self = .verificationSet(try reader.read())
+        case 53: self = .basisSet(try reader.read())
         case 43: self = .unlinked(dropping: try reader.readList(limit: NewConversation.attributeLimit))
         case 44: self = .protectionSet(try reader.readFlag())
         case 52: self = .retentionSet(try reader.readFlag())

@@ -30,6 +30,8 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     case identify(CustomerID)  // wire: tag=28
     /// Gives an anonymous conversation an unverified link. Replies with the view.
     case claim(CustomerID)  // wire: tag=42 since=25
+    /// Acts like `claim` or `identify`, as the basis says, and stores the basis.
+    case link(CustomerID, IdentityBasis)  // wire: tag=51 since=26
     /// Undoes the link to this customer, and drops the named identifiers of the conversation. Replies with the view.
     case unlink(CustomerID, dropping: [String])  // wire: tag=43 since=25 dropping.limit=NewConversation.attributeLimit
     /// Erases the link to this customer and all messages. If the conversation is still open, replies with its view
@@ -162,6 +164,8 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
     public package(set) var tasks: [ConversationID] = []  // wire: since=25 limit=Self.taskLimit
     /// Whether a policy keeps the conversation. Unlike ``isProtected``, this holds none of the data that refers to it.
     public package(set) var isRetained = false  // wire: since=26
+    /// Read ``basis`` instead.
+    public package(set) var statedBasis: IdentityBasis?  // wire: since=26
 
     /// The agents who are never offered the conversation.
     public var allExcluded: [AgentID] { excluded + moreExcluded }
@@ -206,6 +210,7 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
         callback?.number = ""
         identification = .forgotten
         verification = nil
+        statedBasis = nil
         routing.customer = nil
         routing.agentMessage = nil
     }

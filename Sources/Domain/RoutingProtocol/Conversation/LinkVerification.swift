@@ -55,6 +55,7 @@ extension NewConversation {
         identification = other.identification
         routing.customer = other.identification.customer
         verification = other.verification
+        if format >= .v26 { statedBasis = other.basis }
         guard isUnverified != other.isUnverified else { return }
         if other.isUnverified {
             markUnverified(at: format)
@@ -67,6 +68,7 @@ extension NewConversation {
     package mutating func unlink(dropping names: [String]) {
         verification = isUnverified ? .removed : .corrected
         identification = .anonymous
+        statedBasis = nil
         treatment = nil
         routing.customer = nil
         routing.agentMessage = nil

@@ -53,6 +53,11 @@ extension ConversationCommand {
             writer.require(.v25)
             writer.write(42 as UInt8)
             value0.encode(into: &writer)
+        case .link(let value0, let value1):
+            writer.require(.v26)
+            writer.write(51 as UInt8)
+            value0.encode(into: &writer)
+            value1.encode(into: &writer)
         case .unlink(let value0, let value1):
             writer.require(.v25)
             writer.write(43 as UInt8)
@@ -221,6 +226,7 @@ extension ConversationCommand {
         case 13: self = .claimKey
         case 28: self = .identify(try reader.read())
         case 42: self = .claim(try reader.read())
+        case 51: self = .link(try reader.read(), try reader.read())
         case 43:
             self = .unlink(
                 try reader.read(),
@@ -296,6 +302,7 @@ extension NewConversation {
         if self.followUp != nil { added.insert(7) }
         if !self.tasks.isEmpty { added.insert(8) }
         if self.isRetained != false { added.insert(9) }
+        if self.statedBasis != nil { added.insert(10) }
         added.write(.beforeField, into: &writer)
         writer.write(self.division)
         self.media.encode(into: &writer)
@@ -352,6 +359,10 @@ extension NewConversation {
             writer.require(.v26)
             writer.write(self.isRetained)
         }
+        if added.contains(10) {
+            writer.require(.v26)
+            writer.write(self.statedBasis)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -382,6 +393,7 @@ extension NewConversation {
         self.followUp = added.take(7) ? try reader.readOptional() : nil
         self.tasks = added.take(8) ? try reader.readList(limit: Self.taskLimit) : []
         self.isRetained = added.take(9) ? try reader.readFlag() : false
+        self.statedBasis = added.take(10) ? try reader.readOptional() : nil
         try added.finish("added field of new conversation")
     }
 }

@@ -48,6 +48,11 @@ struct ConversationBody: JSONObjectSource {
         return .flag(true)
     }
 
+    /// No person takes part in a work item.
+    private var basis: IdentityBasis? {
+        view.work.identification.customer == nil || view.work.media == .workitem ? nil : view.work.basis
+    }
+
     private var workItemName: JSONValue? {
         guard view.work.media == .workitem, let name = view.work.subject else { return .none }
         return .text(name)
@@ -79,6 +84,8 @@ struct ConversationBody: JSONObjectSource {
         members.add("identification", .text(work.identification.name))
         members.add("customerId", work.identification.customer.map { .text($0.key) })
         members.add("customerUnverified", unverifiedMark)
+        members.add("customerBasis", basis.map { .text($0.name) })
+        members.add("customerProved", basis?.isProof == true ? true : nil)
         members.add("degraded", work.routing.isDegraded ? true : nil)
         members.add("treatment", work.treatment.map(treatment))
         members.add("decisions", RuleBody.decisions(work.routing.decisions))

@@ -44,6 +44,7 @@ extension ConversationRoutes {
         let input = NewConversationBody(body: request.body, medium: medium, now: services.now, zones: services.zones)
         if input.isAutomated { try services.require(.v24, for: "automated outbound conversations") }
         let isUnverified = request.body["customerUnverified"]?.flag
+        let basis = try IdentityBasis.stated(in: "customerBasis", flag: "customerUnverified", request, services)
         let lease = try LeaseRoutes.requested(by: request, services)
         var creation = ConversationRequest(
             client: principal.subject, idempotencyKey: request.idempotencyKey, call: request.context(keyed: true))
@@ -65,6 +66,7 @@ extension ConversationRoutes {
             if isUnverified == true { work.markUnverified(at: services.node.format) }
             // A conversation of the widget is unverified unless the request says otherwise.
             if isUnverified == false, work.isUnverified, services.node.format >= .v25 { work.verification = .confirmed }
+            if let basis { work.state(basis, at: services.node.format) }
             return work
         }
         let country = services.configurationCache.current.country(ofLine: request.body["serviceLine"]?.text)

@@ -13,6 +13,7 @@ enum CustomerLinkRoutes {
         [
             .required("customer", .identifier),
             .optional("unverified", .flag, "True if the person has only claimed to be this customer."),
+            .optional("basis", IdentityBasis.schema, "How the person is known. Default: agent, or integration."),
             .optional("replaces", .identifier, "Corrects a verified link: the customer who is linked by mistake."),
         ])
 
@@ -47,11 +48,17 @@ enum CustomerLinkRoutes {
     {
         guard let replaced = request.body["replaces"]?.text else { return }
         try services.require(.v25, for: "correcting customer links")
-        guard request.body["unverified"]?.flag != true else {
+        guard try !basis(of: request, services).isClaim else {
             throw Problem.invalid("/unverified", "cannot be true in a correction")
         }
         guard let linked = access.conversation.view.work.verifiedCustomer, linked.key == replaced else { return }
         try await requireRemovable(CustomerGroup(of: linked, services.system), access, request, services)
+    }
+
+    private static func basis(of request: APIRequest, _ services: APIServices) throws -> IdentityBasis {
+        if let stated = try IdentityBasis.stated(in: "basis", flag: "unverified", request, services) { return stated }
+        if request.body["unverified"]?.flag == true { return .claim }
+        return request.principal.roles.contains(.integration) ? .integration : .agent
     }
 
     private static func requireRemovable(
@@ -66,7 +73,8 @@ enum CustomerLinkRoutes {
         _ before: ConversationView, to wanted: CustomerID, _ request: APIRequest, _ services: APIServices
     ) async throws -> ConversationView {
         var customer = wanted
-        let isClaim = request.body["unverified"]?.flag == true
+        let basis = try basis(of: request, services)
+        let isClaim = basis.isClaim
         if !isClaim, services.node.format >= .v25, let current = before.work.identification.customer,
             current != customer, before.work.isUnverified || current.key == request.body["replaces"]?.text
         {
@@ -81,7 +89,9 @@ enum CustomerLinkRoutes {
             try await services.accesses.note(.linked, of: [customer], by: request, services)
         }
         let linked =
-            if isClaim {
+            if services.node.format >= .v26 {
+                try await services.system.conversation(before.id).link(to: customer, by: basis)
+            } else if isClaim {
                 try await claim(customer, for: before, services)
             } else {
                 try await services.system.conversation(before.id).identify(as: customer)

@@ -74,6 +74,10 @@ extension Schema {
 
     private static let customerUnverified = Field.optional(
         "customerUnverified", .flag, "True if the person has only claimed the identifiers in customer, as in a form.")
+    private static let customerBasis = Field.optional(
+        "customerBasis", IdentityBasis.schema,
+        "How the person is known. Default: callerNumber for a call or callback without an externalId, "
+            + "contactedAddress if outbound, and otherwise integration.")
 
     static let newConversation = Schema.object(
         "ConversationInput",
@@ -95,7 +99,7 @@ extension Schema {
                 returns the same conversation with status 200, until the queue's threadingHours after its end.
                 """),
             .optional("lease", newLease, "Starts it in self-service. The queue is then only the fallback."),
-            customerUnverified,
+            customerUnverified, customerBasis,
         ] + newInteraction)
 
     static let secondMedium = Schema.object(
@@ -113,7 +117,7 @@ extension Schema {
             .optional(
                 "ownerWaitHours", .number(0...168, step: nil), standard: 168,
                 "After this time, any agent of the queue can call."),
-            customerUnverified,
+            customerUnverified, customerBasis,
         ] + newInteraction)
 
     static let newInteraction: [Field] =

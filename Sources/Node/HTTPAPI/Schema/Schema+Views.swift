@@ -228,6 +228,8 @@ extension Schema {
             .optional("erasedAt", .time, "Present if it was erased at version floor 3 or later."),
             .optional("customerId", anyText),
             .optional("customerUnverified", .flag, "True if the person has only claimed to be this customer."),
+            .optional("customerBasis", IdentityBasis.schema, "How the person is known to be this customer."),
+            .optional("customerProved", .flag, "True if the basis is a proof. Only then tell stored data."),
             .optional(
                 "customerWarnings", ContactBody.warningsSchema,
                 "Identifiers that were not understood, and ambiguous numbers of this request."),

@@ -21,7 +21,7 @@ package enum FlowKind: String, Sendable, CaseIterable {
     ]
     static let visitorFields = ["id", "name", "email", "phone"]
     private static let customerFields = [
-        "id", "name", "email", "phone", "externalId", "segment", "attributes", "verified", "timeZone",
+        "id", "name", "email", "phone", "externalId", "segment", "attributes", "verified", "basis", "timeZone",
     ]
     private static let conversationFields = ["id", "mediaType", "attributes", "queue", "language"]
     private static let itemFields = """
@@ -84,7 +84,8 @@ package enum FlowKind: String, Sendable, CaseIterable {
         return variables.reduce(JSONValue.object([])) { context, variable in
             let values = given[variable.key]
             let members: [JSONValue.Member] = variable.value.map { .init($0, values?[$0] ?? blanks[$0] ?? .null) }
-            return context.setting(variable.key, to: .object(members))
+            // Only the engine reads this part of a customer.
+            return context.setting(variable.key, to: JSONValue.object(members).setting("given", to: values?["given"]))
         }
     }
 

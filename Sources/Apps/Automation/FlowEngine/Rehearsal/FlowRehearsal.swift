@@ -181,7 +181,8 @@ extension FlowRequest {
         case .lookup(.hours): FlowResult(value: ["state": "open"])
         case .lookup(.queue): FlowResult(value: QueueStatusStep.quiet)
         case .lookup: nil
-        case .identify(let values), .updateItem(let values): FlowResult(value: values)
+        case .identify(let values): FlowResult(value: values.setting("routeByClaim", to: nil))
+        case .updateItem(let values): FlowResult(value: values)
         case .createTask(let item): FlowResult(value: ["id": "w-example", "dueDate": item["dueDate"] ?? .null])
         case .callback, .voicemail, .transfer, .call, .changeRouting, .disconnect, .invitation, .consent: FlowResult()
         }

@@ -37,6 +37,8 @@ package struct FlowResult: Sendable {
     /// See ``FlowTransfer/decision``.
     package var decision: JSONValue?
     package var bot: BotReply?
+    /// Whether a called flow has computed the value from the record of a customer who is not proved.
+    var isFromRecord = false
 
     package init(exit: String = "next", value: JSONValue = .null) {
         self.exit = exit

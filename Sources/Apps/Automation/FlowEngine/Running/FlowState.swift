@@ -12,6 +12,8 @@ package struct FlowState: Sendable {
         var place: FlowPlace
         var variables: JSONValue
         var sensitive = SensitivePaths()
+        /// The variables that were computed from the record of a customer who is not proved.
+        var recordVariables: Set<String> = []
         /// The state of the bot of each step, which can hold sensitive values.
         var dialogs: JSONValue = [:]
         /// The bot step whose task is in progress.
@@ -27,6 +29,8 @@ package struct FlowState: Sendable {
     var callers: [Frame]
     /// The built-in variables.
     var context: JSONValue
+    /// The conversation's attributes that were computed from the record of a customer who is not proved.
+    var recordAttributes: Set<String>
     /// The version of each called flow that was the latest at the start.
     var versions: JSONValue
     /// The decisions of tables by the call depth and the variable that has their outputs, oldest first.
@@ -62,6 +66,7 @@ package struct FlowState: Sendable {
         frame = Frame(json: json["frame"] ?? .null)
         callers = json.items(at: "callers").map(Frame.init(json:))
         context = .object(json.entries(at: "context"))
+        recordAttributes = Set(json.strings(at: "recordAttributes"))
         versions = .object(json.entries(at: "versions"))
         decisions = .object(json.entries(at: "decisions"))
         attempts = json.int(at: "attempts") ?? 0
@@ -80,7 +85,7 @@ package struct FlowState: Sendable {
             "decisions": decisions, "attempts": .whole(attempts), "stepCount": .whole(stepCount),
             "stepsWithoutAnswer": .whole(stepsWithoutAnswer), "isWithBot": .flag(isWithBot),
             "candidates": .texts(candidates), "saidDates": .texts(saidDates), "saidLanguage": .text(saidLanguage),
-            "hasMultilingualBot": .flag(hasMultilingualBot),
+            "hasMultilingualBot": .flag(hasMultilingualBot), "recordAttributes": .texts(recordAttributes.sorted()),
         ]
     }
 
@@ -111,6 +116,7 @@ extension FlowState.Frame {
         place = FlowPlace(flow: json.string("flow"), version: json.int(at: "version") ?? 0, step: json.string("step"))
         variables = .object(json.entries(at: "variables"))
         sensitive = SensitivePaths(paths: Set(json.strings(at: "sensitive")))
+        recordVariables = Set(json.strings(at: "recordVariables"))
         dialogs = .object(json.entries(at: "dialogs"))
         taskOf = json["taskOf"]?.text
     }
@@ -119,7 +125,7 @@ extension FlowState.Frame {
         [
             "flow": .text(place.flow), "version": .whole(place.version), "step": .text(place.step),
             "variables": variables, "sensitive": .texts(sensitive.paths.sorted()), "dialogs": dialogs,
-            "taskOf": taskOf.map(JSONValue.text) ?? .null,
+            "taskOf": taskOf.map(JSONValue.text) ?? .null, "recordVariables": .texts(recordVariables.sorted()),
         ]
     }
 }

@@ -7,6 +7,7 @@ extension Turn {
         state.frame.variables = state.frame.variables.setting(name, to: value)
         state.setDecision(nil, for: name)
         state.frame.sensitive.remove(name)
+        state.frame.recordVariables.remove(name)
         if isSensitive { state.frame.sensitive.paths.insert(name) }
     }
 
@@ -103,10 +104,12 @@ extension Turn {
             throw StepFailure("\(path): a sensitive value cannot be used here")
         }
         var variables: [String: JSONValue] = [:]
+        let isWithheld = readsRecord(reads) && step.isTold(below: path)
         for name in Set(reads.map(\.variable.name)) {
             let blank = program.flows[FlowVersion(state.place)]?.blanks[name]
             let isOrganization = name == FlowOrganization.variable && blank == nil
-            let value = isOrganization ? program.organization.json : state.context[name] ?? state.frame.variables[name]
+            var value = isOrganization ? program.organization.json : state.context[name] ?? state.frame.variables[name]
+            if isWithheld { value = told(value, named: name) }
             variables[name] = value?.members != nil && blank?.members != nil ? blank?.merging(value) : value ?? blank
         }
         if let local, let name = step.localName(at: path) { variables[name] = local }

@@ -64,7 +64,9 @@ struct Turn {
         if result.isFailure { throw StepFailure(result.detail ?? "The step failed.") }
         if let warning = result.warning { warn(warning) }
         if let name = step.fields["saveAs"]?.text {
+            let isFromRecord = result.isFromRecord || (step.kind is DataActionStep.Type && readsRecord(step.reads))
             assign(result.value, to: name)
+            if isFromRecord { state.frame.recordVariables.insert(name) }
             state.frame.sensitive.paths.formUnion(result.sensitiveFields.map { "\(name).\($0)" })
             state.setDecision(result.decision, for: name)
         }
@@ -89,6 +91,7 @@ struct Turn {
             state.candidates = []
             if state.stepCount == 0 { try normalizeState() }
             try countStep()
+            warnOfWithheldValues(in: step)
             return try attempt(step, with: nil)
         case .resume(let input): return try attempt(step, with: input)
         case .exit(let name):

@@ -24,7 +24,7 @@ enum AuthenticateStep: StepKind {
             It sets the attributes authentication, customerIdentifier, customerName, authenticationMethod, \
             authenticationAttempts and, after a failure, authenticationFailure. Anything but digits, and silence on \
             the phone, is a failed attempt. The key * opts out. The code is sensitive. A call is not asked again for \
-            what it has proved.
+            what it has proved. The right code for the caller's own number also sets customer.verified.
             """,
         example: """
             {"numberAction": "find-by-phone", "identifierAction": "find-by-account", "verifyAction": "check-pin",
@@ -139,6 +139,12 @@ enum AuthenticateStep: StepKind {
             turn.setAttributes([
                 Authentication.attribute: .text(Authentication.verified.rawValue), "authenticationFailure": .null,
             ])
+            // An entered identifier can be another person's than the number's.
+            if turn.state.attributes["authenticationMethod"] == "number",
+                turn.state.context["customer"]?["basis"] == "callerNumber"
+            {
+                turn.updateContext("customer", with: ["verified": true, "basis": "flow"])
+            }
             return .next
         }
         let id = TextTemplate.text(of: result.value["id"] ?? .null)

@@ -21,7 +21,9 @@ enum CallFlowStep: StepKind {
             throw StepFailure("More than \(FlowLimits.depth) flows run within each other.")
         }
         let inputs = try turn.object("inputs", of: step)
-        turn.state.call(called.flow.firstFrame(as: called.version, inputs: inputs), from: step)
+        var frame = called.flow.firstFrame(as: called.version, inputs: inputs)
+        frame.recordVariables = turn.namesReadingRecord(in: "inputs", of: step)
+        turn.state.call(frame, from: step)
         return .enter
     }
 

@@ -4,14 +4,17 @@ enum IdentifyStep: StepKind {
     static let info = StepInfo(
         type: "identify", title: "Identify", group: .data, summary: "Links the conversation to a customer.",
         description: """
-            Afterwards the variable customer has that customer's profile. The step does not prove who is writing: \
-            verify a typed address before you reveal personal data.
+            Agents see that customer as a proposal. The variable customer gets the stored profile only if earlier \
+            steps have proved the identity, and this step says so.
             """,
         example: #"{"email": "{{customer.email}}", "failure": "agent"}"#,
         fields: identifiers + [
             StepField(
                 "verified", "Verified", .flag,
                 "Set it if earlier steps have proved the identity. Otherwise the link is unverified."),
+            StepField(
+                "routeByClaim", "Route by the claim", .flag,
+                "Lets conditions, tables and routing read the unverified profile. Messages still cannot."),
             .next, .exit("failure", "Failure", "The step if the values are empty or refused.").required,
         ],
         awaits: .result, kinds: [.conversation, .waiting])
@@ -27,18 +30,20 @@ enum IdentifyStep: StepKind {
             try turn.text(field.name, of: step).map { .init(field.name, .text($0)) }
         }
         guard !contact.isEmpty else { throw StepFailure("The email address, phone number and external id are empty.") }
-        let verified: JSONValue? = step.fields["verified"] == true ? .flag(true) : nil
-        return turn.request(.identify(JSONValue.object(contact).setting("verified", to: verified)))
+        let flags = ["verified", "routeByClaim"].filter { step.fields[$0] == true }.map { JSONValue.Member($0, true) }
+        return turn.request(.identify(.object(contact + flags)))
     }
 
     static func resume(_ step: Step, with input: FlowInput, _ turn: inout Turn) throws -> Transition {
-        if let earlier = turn.state.context["customer"]?["id"], let id = input.result.value["id"], id != earlier {
+        let found = input.result.value
+        // Only a rehearsal's result has neither field.
+        if let earlier = turn.state.context["customer"]?["id"], found["id"] ?? found["verified"] ?? earlier != earlier {
             // The gaps in this profile must not be filled from another customer's.
             let blank = JSONValue.object(turn.state.context.entries(at: "customer").map { .init($0.name, .null) })
             turn.state.context = turn.state.context.setting(
                 "customer", to: blank.setting("attributes", to: .object([])))
         }
-        turn.updateContext("customer", with: input.result.value)
+        turn.updateContext("customer", with: found)
         turn.completeTimeZone()
         return try turn.accept(input.result, at: step)
     }

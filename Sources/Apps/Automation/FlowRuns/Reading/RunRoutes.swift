@@ -20,6 +20,7 @@ struct RunRoutes: Sendable {
             "queue": FieldRule(.identifier, note: "The fallback queue. Either this or a service line."),
             "serviceLine": FieldRule(.identifier), "attributes": FieldRule(.text(0...4_096), count: 0...100),
             "externalId": FieldRule(.text(1...255)), "threadKey": FieldRule(.text(1...255)),
+            "customerBasis": FieldRule(.identifier, note: "How the person is known, as in POST /conversations."),
             "inputs": FieldRule(.text(0...4_096), note: "Values for the flow's inputs.", count: 0...50),
         ]
 
@@ -28,6 +29,7 @@ struct RunRoutes: Sendable {
         let serviceLine: String?
         let customer: FlowRunContact?
         let customerUnverified: Bool?
+        let customerBasis: String?
         let attributes: [String: String]?
         let externalId: String?
         let threadKey: String?
@@ -99,6 +101,7 @@ struct RunRoutes: Sendable {
         guard problems.isEmpty else { throw Problem.invalid(problems) }
         var request = NewConversation(mediaType: input.mediaType, queue: input.queue, serviceLine: input.serviceLine)
         request.customerUnverified = input.customerUnverified
+        request.customerBasis = input.customerBasis.map(CustomerBasis.init)
         request.customer = input.customer.map {
             NewConversation.Contact(email: $0.email, phone: $0.phone, handle: $0.handle, externalId: $0.externalId)
         }

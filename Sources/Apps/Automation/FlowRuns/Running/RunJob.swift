@@ -169,6 +169,10 @@ struct RunJob {
             }
         case .attributes(let changed):
             try await effects.set(changed)
+            let isPassed = changed[Authentication.attribute] == Authentication.verified.rawValue
+            if isPassed, let customer = progress.flow.provedCustomer {
+                try await effects.prove(customer)
+            }
             await line?.followLanguage(in: changed)
             progress.completeEffect()
         case .hours(let line): try await look(.hours(serviceLine: line))
@@ -215,7 +219,7 @@ struct RunJob {
         let earlier = effects.conversation.customerId
         let result = try await effects.identify(body.value, by: client, key: key)
         let linked = effects.conversation.customerId
-        if result.exit == "next", linked == earlier, result.value["id"]?.text != linked {
+        if result.exit == "next", linked == earlier, let found = result.value["id"]?.text, found != linked {
             progress.path.note("The conversation stays linked to the customer that it already had.")
         }
         try await resume(with: result)

@@ -45,6 +45,8 @@ package protocol ChannelAccount: ConfigurationKind {
     var isPolled: Bool { get }
     /// How far back a poll reaches, if that is limited. A longer outage raises an alert.
     var pollReach: TimeInterval? { get }
+    /// How its senders are known, unless a message says otherwise.
+    var senderBasis: CustomerBasis { get }
 
     /// Returns the identifier by which the cluster finds the customer.
     func contact(of address: String, _ context: ChannelContext) -> NewConversation.Contact
@@ -93,6 +95,7 @@ extension ChannelAccount {
     package var pictures: PictureLimits { PictureLimits() }
     package var isPolled: Bool { false }
     package var pollReach: TimeInterval? { nil }
+    package var senderBasis: CustomerBasis { .account }
     package var secretDestination: [String] { endpoints.values.compactMap { $0.map(OutboundClient.origin) }.sorted() }
 
     package func contact(of address: String, _ context: ChannelContext) -> NewConversation.Contact {

@@ -48,6 +48,8 @@ package struct IncomingMessage: Codable, Sendable {
     package var isAutomatic: Bool?
     /// True if `from` is only claimed, as in a contact form. The customer link is unverified, and the message cannot opt in.
     package var isSenderUnverified: Bool?
+    /// Replaces ``ChannelAccount/senderBasis``, or the plain claim of an unverified sender.
+    package var senderBasis: CustomerBasis?
     /// True if `from` is not the thread's customer. No flow takes the message as an answer.
     package var isFromThirdParty: Bool?
     /// Takes precedence over the account's routing if the message opens a conversation.

@@ -49,10 +49,10 @@ struct AnsweredChat {
     }
 
     /// Gives the customer of one conversation to the other. The owner of an address is not proven to be the visitor.
-    func shareCustomer(with mail: Conversation) async throws {
+    func shareCustomer(with mail: Conversation, basis: CustomerBasis?) async throws {
         do {
             if mail.customerId == nil, let customer = verifiedCustomer {
-                try await context.cluster.linkCustomer(customer, toConversation: mail.id)
+                try await context.cluster.linkCustomer(customer, toConversation: mail.id, basis: basis)
             } else if chat.customerId == nil, let customer = mail.customerId {
                 try await context.cluster.linkCustomer(customer, toConversation: chat.id, unverified: true)
             }

@@ -36,12 +36,12 @@ struct ConversationOpener {
         let program = try await flows.usableProgram(flow, for: context.account.division)
         let waitsForOpening = program == nil && hours != "open"
         request.lease = program != nil ? FlowChannel.lease : waitsForOpening ? OpeningJob.lease : nil
-        let language = try await language(of: request.customer)
+        let language = try await language(of: request.customerUnverified == true ? nil : request.customer)
         if let language { request.attributes?[LanguageTag.attribute] = language.text }
         LanguageRouting(context.services).prefer(in: &request)
 
         let conversation = try await create(request, forMessageAt: entry.time)
-        try await chat?.shareCustomer(with: conversation)
+        try await chat?.shareCustomer(with: conversation, basis: request.customerBasis)
         if let program {
             var inputs = ["message": message.text.storable(4_000), "subject": message.subject ?? ""]
             inputs["payload"] = message.choice
@@ -52,8 +52,9 @@ struct ConversationOpener {
             try await context.services.jobs.schedule(OpeningJob.name, key: conversation.id, at: context.services.now)
             template = (hours == "emergency" ? routing.emergencyMessage : nil) ?? routing.closedMessage ?? template
         }
-        // A treatment's greeting can contain the customer's data, so it is never public.
-        let isGreeted = conversation.messageCount ?? 0 == 0 && program == nil && message.visibility == .private
+        // A treatment's greeting can reveal the customer's data, so it is never public, and answers no claim.
+        let isPrivate = message.visibility == .private && conversation.customerBasis != .routedClaim
+        let isGreeted = conversation.messageCount ?? 0 == 0 && program == nil && isPrivate
         let greeting = isGreeted && !waitsForOpening ? conversation.treatment?.message?.nonBlank : nil
         let variant = routing.translations.translator(for: language)
         let response =
@@ -83,6 +84,7 @@ struct ConversationOpener {
         plain.attributes = request.attributes
         plain.lease = request.lease
         plain.customerUnverified = request.customerUnverified
+        plain.customerBasis = request.customerBasis
         var attempt = request
         var isPlain = false
         while true {
@@ -134,6 +136,8 @@ struct ConversationOpener {
             SkillRequest($0.skill, minimumProficiency: $0.minimumProficiency)
         }
         request.customerUnverified = message.isSenderUnverified
+        request.customerBasis =
+            message.senderBasis ?? (message.isSenderUnverified == true ? .claim : context.account.senderBasis)
         request.language = routing.language
         request.priority = route.priority
         request.threadKey = thread.id

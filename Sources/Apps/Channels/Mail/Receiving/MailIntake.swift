@@ -39,7 +39,10 @@ struct MailIntake: Sendable {
         // The answers to one chat share a thread, which keeps them in order.
         message.threadKey = thread ?? message.answeredChat.map { [from = message.from] in "\($0) \(from)" } ?? mail.key
         message.describeSender(of: mail.parsed, at: mailbox, startsThread: thread == nil)
-        if let thread { try await message.markThirdParty(inThread: thread, context) }
+        if let thread {
+            try await message.markThirdParty(inThread: thread, context)
+            try await message.keepReplyAddress(inThread: thread, at: mailbox, context)
+        }
         message.limitResponses(toRelayOf: mail.parsed, context)
         if message.allowsAutomaticResponse {
             message.allowsAutomaticResponse = isReleased ? false : try await threads.allowsResponse(to: message.from)

@@ -19,7 +19,14 @@ extension IncomingMessage {
         // A forwarded "unsubscribe" is not the colleague's.
         isAutomatic =
             forwarded != nil || mail.isAutoReply || mail.isBounce || mail.isList(at: receiving) || mailbox.owns(from)
-        if isRelayed || forwarded != nil || verdict?.result == .fail { isSenderUnverified = true }
+        // The verdict on a relayed or forwarded mail is about another address than the writer's.
+        let isPassedOn = isRelayed || forwarded != nil
+        if !isPassedOn, verdict?.result == .pass {
+            senderBasis = .mailVerdict
+        } else if isPassedOn || verdict?.result == .fail || !otherReplyAddresses(at: mailbox).isEmpty {
+            isSenderUnverified = true
+            if mailbox.routeByClaim == true, verdict?.result != .fail { senderBasis = .routedClaim }
+        }
         // The conversation keeps its first name, and standard responses would greet the customer with the colleague's.
         if forwarded != nil { senderName = nil }
 
@@ -29,6 +36,26 @@ extension IncomingMessage {
         details["verdict"] = verdict?.result.rawValue
         details["verdictChecks"] = verdict?.checks.nonBlank
         if mail.resemblesAbsenceNotice { details["resemblesAbsenceNotice"] = "true" }
+    }
+
+    /// Returns the addresses other than the writer's to which a reply would go.
+    private func otherReplyAddresses(at mailbox: Mailbox) -> [String] {
+        (details["replyTo"] ?? "").split(separator: "\n").map(String.init)
+            .filter { !mailbox.owns($0) && !Mailbox.candidates(for: $0).contains(from) }
+    }
+
+    /// Ignores a new Reply-To in an unverified mail of the thread's customer. A forger could otherwise open a thread
+    /// in the customer's name, and then divert its replies.
+    mutating func keepReplyAddress(inThread key: String, at mailbox: Mailbox, _ context: ChannelContext) async throws {
+        let others = otherReplyAddresses(at: mailbox)
+        guard isSenderUnverified == true, !others.isEmpty, let thread = try await context.thread(key),
+            thread.address == from
+        else { return }
+        let previous = try await thread.receivedDetails(in: context.services.database).first { $0["from"] == from }
+        guard !Set(others).isSubset(of: (previous?["replyTo"] ?? "").split(separator: "\n").map(String.init)) else {
+            return
+        }
+        details["ignoredReplyTo"] = details.removeValue(forKey: "replyTo")
     }
 
     /// Marks a mail that is not from the thread's customer. Its writer is a stranger unless the thread's mail has

@@ -10,6 +10,7 @@ struct ReturnedCaller {
 
     func apologize(in session: isolated CallSession) async throws {
         defer { if !Task.isCancelled { session.state.interruption = nil } }
+        try await ClusterReports.report { try await Self.revokeProof(in: session) }
         if session.routing?.state != "selfService" {
             session.stored.restartsFlow = nil
             // The cluster refuses to change the attributes of a conversation that has an agent.
@@ -53,6 +54,15 @@ struct ReturnedCaller {
         do { try await ClusterReports.report { try await revokeVerification(in: session) } } catch {
             session.exchange.report("an interrupted call's verification was not revoked yet", error)
         }
+    }
+
+    /// The person who is back is known only by a number.
+    private static func revokeProof(in session: isolated CallSession) async throws {
+        guard let conversation = session.conversation, conversation.customerProved == true,
+            let customer = conversation.customerId
+        else { return }
+        try await session.exchange.cluster.linkCustomer(customer, toConversation: conversation.id, basis: .callerNumber)
+        try await session.reread()
     }
 
     private static func revokeVerification(

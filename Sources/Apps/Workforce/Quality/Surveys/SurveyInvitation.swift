@@ -71,7 +71,9 @@ struct SurveyInvitation {
             Self.linkName: "\(stores.services.settings.apiURL)/survey/\(token)\(query)",
             LanguageTag.attribute: language.text,
         ]
-        values["name"] = profile?.name ?? conversation.attributes["visitorName"]
+        // A caller with a forged number can have given the flow any address.
+        let isNamed = conversation.customerProved == true || choice?.address == nil
+        values["name"] = (isNamed ? profile?.name : nil) ?? conversation.attributes["visitorName"]
         do {
             message = try await stores.messages.prepare(
                 from: settings.account, toOneOf: addresses, template: settings.template, or: standard(in: language),

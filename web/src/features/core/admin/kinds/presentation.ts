@@ -19,7 +19,8 @@ const rareByKind: Record<string, string> = {
   "identity-providers": "scope usernameClaim nameClaim agentClaim linkBy sessionHours useUserInfo",
   "line-accounts": "groups",
   mailboxes:
-    "aliases spam lists staffDomains authenticationServer " + "sending.fromAddress sending.quoteHistory sending.review",
+    "aliases spam lists staffDomains authenticationServer routeByClaim " +
+    "sending.fromAddress sending.quoteHistory sending.review",
   "mastodon-accounts": "characterLimit",
   "matrix-accounts": "encryptionNotice groupNotice",
   "mobile-apps": "appleUrl firebaseUrl",

@@ -88,7 +88,7 @@ export const widgetDesign: Design = {
     {
       title: t("customers"),
       isRare: true,
-      fields: ["signedIdentity", "identitySecret", "secondIdentitySecret", "greetVerifiedOnly", "cookieDomain"],
+      fields: ["signedIdentity", "identitySecret", "secondIdentitySecret", "routeByClaim", "greetVerifiedOnly", "cookieDomain"],
     },
     { title: t("testPage"), isRare: true, Content: TestPageSwitch },
   ],
