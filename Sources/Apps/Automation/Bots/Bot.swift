@@ -213,6 +213,7 @@ package struct BotSlot: APIModel {
             .text(1...40), note: "Words that come before the value, such as from.", standard: [], count: 0...10),
         "translatedCues": .byLanguage(.text(1...40), limit: 10),
         "sensitive": FieldRule(note: "Masks the value everywhere. Only data actions get it.", standard: false),
+        "optional": FieldRule(note: "The bot goes on if the customer refuses or lacks it. Otherwise it hands over."),
         "cards": BotCard.listRule,
     ]
 
@@ -226,6 +227,7 @@ package struct BotSlot: APIModel {
     var cues: [String]
     let translatedCues: [String: [String]]?
     let sensitive: Bool
+    let optional: Bool?
     var cards: [BotCard]?
 
     var title: String { label ?? String(sentenceFromName: name) }

@@ -64,6 +64,7 @@ package struct BotRunner: Sendable {
         result.sensitiveFields = bot.slots.filter(\.sensitive).map(\.name)
         result.bot = turn.reply
         result.bot?.isMultilingual = bot.servedLanguages.count > 1
+        result.bot?.asksForConsent = turn.asksForConsent
         result.detail = failure
         result.bot?.dialog = try turn.dialog.jsonText()
         return result

@@ -55,7 +55,7 @@ extension NewConversation {
         identification = other.identification
         routing.customer = other.identification.customer
         verification = other.verification
-        if format >= .v26 { statedBasis = other.basis }
+        if format >= .v26 { statedBasis = identification.customer == nil ? other.statedBasis : other.basis }
         guard isUnverified != other.isUnverified else { return }
         if other.isUnverified {
             markUnverified(at: format)

@@ -16,12 +16,17 @@ package struct Dialog: Codable, Sendable {
         var isComplete = false
         /// True if the customer has given it up.
         package var isCancelled: Bool?
+        /// The optional slots that the customer has not answered.
+        var skipped: [String]?
 
         package init(intent: String, confidence: Double? = nil, slots: [String: String] = [:]) {
             self.intent = intent
             self.confidence = confidence
             self.slots = slots
         }
+
+        /// Whether the slot needs no question.
+        func isSettled(_ slot: BotSlot) -> Bool { slots[slot.name] != nil || skipped?.contains(slot.name) == true }
 
         func isChanged(by readings: SlotReader.Readings) -> Bool {
             readings.contains { $1.value == nil || $1.value != slots[$0] }
@@ -31,6 +36,7 @@ package struct Dialog: Codable, Sendable {
             var open = candidates ?? [:]
             for (name, reading) in readings {
                 slots[name] = reading.value
+                skipped?.removeAll { $0 == name }
                 open[name] = if case .ambiguous(let values) = reading { values } else { nil }
             }
             candidates = open.isEmpty ? nil : open
@@ -111,7 +117,7 @@ extension BotSlot {
 
 extension BotIntent {
     func values(of task: Dialog.Task) -> JSONValue {
-        .object(slots.compactMap { slot in task.slots[slot.name].map { .init(slot.name, slot.kind.json($0)) } })
+        .object(slots.filter(task.isSettled).map { .init($0.name, task.slots[$0.name].map($0.kind.json) ?? .null) })
     }
 
     /// Returns the dates and times to say in words.

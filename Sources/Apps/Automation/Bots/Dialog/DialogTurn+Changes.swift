@@ -95,9 +95,9 @@ extension DialogTurn {
 
     /// Returns the filled slot that "the day is wrong" or "go back" names.
     func slotToChange(in task: Dialog.Task, of intent: BotIntent) -> BotSlot? {
-        let filled = intent.slots.filter { task.slots[$0.name] != nil }
+        let filled = intent.slots.filter(task.isSettled)
         if remark.goesBack {
-            return intent.slots.prefix { $0.name != awaitedSlot?.name }.last { task.slots[$0.name] != nil }
+            return intent.slots.prefix { $0.name != awaitedSlot?.name }.last(where: task.isSettled)
         }
         let isCorrecting = dialog.isCorrecting == true
         if isCorrecting, let chosen = filled.first(where: { says($0.title) }) { return chosen }

@@ -14,6 +14,6 @@ extension DialogTurn {
     /// The failure that made the bot give up.
     package enum HandOverCause: String, Choice {
         case noMatch, silence, choicesRejected, answerRejected, invalidAnswer, valueUnknown, notConfirmed
-        case changeAfterwards
+        case changeAfterwards, valueRefused
     }
 }

@@ -15,12 +15,14 @@ extension DialogTurn {
             return reply.outcome = .done
         }
         var found = readings(of: reader, for: intent, task, agrees: agrees)
+        if let slot, isWithheld(slot, found) { return goOn(without: slot, .valueRefused) }
         if agrees != true, try await correctText(in: task, of: intent, found: found, reader, understanding) { return }
         if try await changeMind(about: task, of: intent, found: found, reader, understanding) { return }
         guard let slot else { return try await confirm(task, of: intent, found: found, agrees, reader, understanding) }
         if slot.type != .yesNo, slot.type == .text || found[slot.name] == nil, phrases.isAtALoss(text) {
-            return handOver(.notUnderstood, .valueUnknown)
+            return goOn(without: slot, .valueUnknown)
         }
+        if isDeclined(slot, found) { return goOn(without: slot, .valueRefused) }
         let isBrief = remark.length <= 3 && !remark.hasQuestionMark
         if found[slot.name] != nil, slot.sensitive || isBrief || dialog.choices.contains(text) { return fill(found) }
         if found.isEmpty, !offered.isEmpty, agrees == false { return fill([slot.name: .nothing]) }
@@ -143,7 +145,7 @@ extension DialogTurn {
             let candidates = (task.candidates?[slot.name] ?? []).map { slot.type == .list ? bot.shown($0) : $0 }
             let which = context.question(among: candidates, of: slot.kind, lead: lead)
             ask(.slot(name: slot.name), which.text, choices: which.choices)
-        } else if let slot = intent.slots.first(where: { task.slots[$0.name] == nil }) {
+        } else if let slot = intent.slots.first(where: { !task.isSettled($0) }) {
             let choices = slot.type == .yesNo ? [bot.texts.yes, bot.texts.no] : slot.values.map { bot.shown($0.value) }
             let isOffered = choices.count <= Self.choiceLimit && !slot.sensitive
             ask(.slot(name: slot.name), filled(slot.prompt, task), choices: isOffered ? choices : [])

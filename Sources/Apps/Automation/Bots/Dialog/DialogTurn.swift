@@ -76,6 +76,13 @@ package struct DialogTurn {
         request.message != nil && (awaitedSlot?.sensitive == true || dialog.service?.isSensitive == true)
     }
 
+    /// Whether a yes to the open question can make the bot act. A service asks that once it has all values.
+    var asksForConsent: Bool {
+        guard let task = dialog.open.last else { return false }
+        guard bot.service == nil else { return bot[intent: task.intent]?.slots.allSatisfy(task.isSettled) ?? true }
+        return dialog.question == .confirmation ? dialog.isCorrecting != true : awaitedSlot?.type == .yesNo
+    }
+
     /// The candidates that the open question names. An early message cannot refer to them.
     var offered: [String] {
         request.isEarly ? [] : awaitedSlot.flatMap { dialog.open.last?.candidates?[$0.name] } ?? []

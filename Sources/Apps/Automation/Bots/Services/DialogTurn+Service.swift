@@ -103,6 +103,8 @@ extension DialogTurn {
         if let option, !request.isEarly { return .text(option.value) }
         if phrases.requestsAgent(remark.text) {
             handOver(.requested)
+        } else if isAnswer, !dialog.open.isEmpty, phrases.withholds(text) {
+            handOver(.notUnderstood, .valueRefused)
         } else if masked.isEmpty || text.isEmpty, isAnswer {
             result = .unmatched
             if countMiss(.silence) { ask(dialog.said ?? [bot.texts.question], choices: dialog.choices) }

@@ -51,6 +51,8 @@ package struct BotReply: Sendable {
     /// The cards of some messages, by their positions.
     package var cards: [Int: CardMessage] = [:]
     package var expectsSensitiveMessage = false
+    /// Whether a yes to its question can make the bot act.
+    package var asksForConsent = false
     /// Whether the bot wants the rest of what the customer is writing. The reply must then be dropped.
     package var isPremature = false
     package var dialog = ""

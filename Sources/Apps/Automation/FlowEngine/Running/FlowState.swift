@@ -24,6 +24,8 @@ package struct FlowState: Sendable {
     package internal(set) var expectsSensitiveMessage: Bool
     /// Whether the open question is a bot's, which accepts any message.
     package internal(set) var isWithBot: Bool
+    /// Whether the latest question of a bot is a confirmation.
+    var botAsksForConsent: Bool
     var frame: Frame
     /// The flows that wait for a call to return, outermost first.
     var callers: [Frame]
@@ -63,6 +65,7 @@ package struct FlowState: Sendable {
         self.status = status
         expectsSensitiveMessage = json["expectsSensitiveMessage"] == true
         isWithBot = json["isWithBot"] == true
+        botAsksForConsent = json["botAsksForConsent"] == true
         frame = Frame(json: json["frame"] ?? .null)
         callers = json.items(at: "callers").map(Frame.init(json:))
         context = .object(json.entries(at: "context"))
@@ -86,6 +89,7 @@ package struct FlowState: Sendable {
             "stepsWithoutAnswer": .whole(stepsWithoutAnswer), "isWithBot": .flag(isWithBot),
             "candidates": .texts(candidates), "saidDates": .texts(saidDates), "saidLanguage": .text(saidLanguage),
             "hasMultilingualBot": .flag(hasMultilingualBot), "recordAttributes": .texts(recordAttributes.sorted()),
+            "botAsksForConsent": .flag(botAsksForConsent),
         ]
     }
 

@@ -1,5 +1,6 @@
 import JSONDocuments
 import Localization
+import TextAnalysis
 
 /// How a phone call takes the answer to a question.
 package struct Listening: Sendable {
@@ -17,6 +18,8 @@ package struct Listening: Sendable {
     package var expected: [String] = []
     /// The language of the answer; nil for the call's.
     package var language: LanguageTag?
+    /// Set if the answer can be a consent, which counts only after the caller has heard the whole question.
+    fileprivate var consentPhrases: Phrasebook?
     private var hasTenOptions = false
     private var isTime = false
 
@@ -43,6 +46,13 @@ package struct Listening: Sendable {
         maximumKeys = names.count < 10 ? 1 : 2
         expected = names
         hasTenOptions = false
+    }
+
+    package var needsWholeQuestion: Bool { consentPhrases != nil }
+
+    /// Whether these words may interrupt even such a question: a no, or a request for a person.
+    package func mayInterrupt(with text: String) -> Bool {
+        consentPhrases.map { $0.declines(text) || $0.requestsAgent(text) } ?? true
     }
 
     /// Returns the answer that keys stand for. After a digit, * is a decimal point or separates the parts of a date.
@@ -72,6 +82,13 @@ extension FlowProgram {
         guard state.status == .message, let step = step(in: state) else { return nil }
         var listening = Listening(step, isSensitive: state.expectsSensitiveMessage)
         listening.language = voice(in: state)
+        let phrases = Phrasebook.named(listening.language, in: organization.catalogue)
+        let offersYes = step.fields.items(at: "options").contains {
+            phrases.isYes(Words.of($0.string("label")).first ?? "")
+        }
+        if state.isWithBot ? state.botAsksForConsent : step.fields["answer"] == "yesNo" || offersYes {
+            listening.consentPhrases = phrases
+        }
         if step.kind is CardMenuStep.Type, let deck = try? CardMenuStep.deck(of: step, in: state, self) {
             listening.offer(deck.message.names)
         }

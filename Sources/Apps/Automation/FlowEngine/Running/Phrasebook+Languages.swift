@@ -90,6 +90,45 @@ extension Phrasebook {
         .refusal: CustomerText("I don't want, do not"),
         .article: CustomerText("the, my, his, her, a, an"),
         .replacement: CustomerText("instead, rather, meant"),
+        .declining: CustomerText("no, nope, nah, no way"),
+        .skipping: CustomerText(
+            """
+            skip, skip it, skip this, skip that, skip this one, skip this question, skip that question, can I skip, \
+            can I skip this, can we skip this, can we skip that, let's skip that, pass, I'll pass, I pass, next \
+            question, no comment, no answer, not telling, not saying, private, that's private, thats private, it's \
+            private, that is private, that's personal, it's personal, confidential, that's confidential, it's a \
+            secret, anonymous, leave it blank, leave that blank, leave blank, n/a
+            """),
+        .withholding: CustomerText(
+            """
+            rather not say, prefer not to say, none of your business, not your business, mind your own business, \
+            stay anonymous, remain anonymous, keep that private, keep it private, keep that to myself, you don't \
+            need that, you don't need to know, you don't need to know that, rather not answer, rather not answer \
+            that, prefer not to answer, prefer not to answer that, don't want to answer, don't want to answer that, \
+            do not want to answer, I won't answer that, I refuse to answer, decline to answer
+            """),
+        .unwilling: CustomerText(
+            """
+            I'd rather not, id rather not, I would rather not, rather not, I'd prefer not to, I would prefer not to, \
+            I prefer not to, prefer not to, I don't want to, I dont want to, I do not want to, I really don't want \
+            to, don't want to, dont want to, I don't wanna, I don't wish to, I do not wish to, I won't, I wont, I \
+            will not, I'm not going to, im not going to, I am not going to, not going to, I'm not comfortable, I am \
+            not comfortable, not comfortable, I don't feel comfortable, I'm not giving, im not giving, I am not \
+            giving, not giving, I'm not telling, im not telling, I am not telling, not telling, I'm not saying, I'm \
+            not sharing, I am not sharing, not sharing, I refuse, I refuse to, I decline, I decline to
+            """),
+        .disclosing: CustomerText(
+            """
+            say, saying, tell, telling, give, giving, share, sharing, provide, providing, disclose, disclosing, \
+            reveal, revealing, hand out, give out, hand over
+            """),
+        .polarQuestion: CustomerText(
+            """
+            any, anything, anything else, if any, do you have, do you need, do you want, do you use, do we, does, \
+            did, is there, is it, is this, is that, is the, is your, is anything, are there, are you, are they, was \
+            it, was the, was there, were, have you, has, will you be, would you like, should I, should we, shall I, \
+            shall we, yes or no
+            """),
         .person: CustomerText("agent, human, person, representative"),
         .request: CustomerText("I want, speak to, connect me with, real"),
         .greeting: CustomerText("hello, good morning"),

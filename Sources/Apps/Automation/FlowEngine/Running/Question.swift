@@ -19,7 +19,8 @@ struct Question {
     /// - Parameter isOptional: whether the flow simply continues without an answer.
     static func fields(isOptional: Bool = false) -> [StepField] {
         let invalid = StepField.exit(
-            "invalid", "No valid answer", "The step after the last retry.", fallback: isOptional ? "next" : nil)
+            "invalid", "No valid answer", "The step after the last retry, or after a refusal to answer.",
+            fallback: isOptional ? "next" : nil)
         return [
             StepField(
                 "retries", "Retries", .integer(0...10), "How often to ask again after an invalid answer.", standard: 2),
@@ -70,6 +71,10 @@ struct Question {
         switch input {
         case .message(let text):
             let reading = read(text.trimmingCharacters(in: .whitespacesAndNewlines), &turn)
+            if turn.isRefusal(text, of: kind, readAs: reading) {
+                turn.save(.null, at: step)
+                return .exit(exit)
+            }
             if let value = reading.value { return accept(value, &turn) }
             if step.fields["sensitive"] != true { candidates = reading.candidates }
         case .unheard(let reason): turn.warn(reason)

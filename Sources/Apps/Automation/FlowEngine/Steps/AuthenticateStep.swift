@@ -65,7 +65,7 @@ enum AuthenticateStep: StepKind {
     private static let exitFields: [StepField] = [
         .next, StepField.exit("unidentified", "Not identified", "The step after the last wrong identifier.").required,
         .exit("unverified", "Not verified", "The step after the last wrong code.", fallback: "unidentified"),
-        .exit("optOut", "Opted out", "The step if the customer presses *.", fallback: "unidentified"),
+        .exit("optOut", "Opted out", "The step if the customer presses * or refuses.", fallback: "unidentified"),
         .exit("failure", "Failure", "The step if a data action fails.", fallback: "unidentified"),
     ]
 
@@ -93,6 +93,8 @@ enum AuthenticateStep: StepKind {
         case .result(let result): return try take(result, at: stage, step, &turn)
         case .timeout: return giveUp(stage, &turn)
         case .message("*"): return leave(by: "optOut", because: "optOut", &turn)
+        case .message(let text) where turn.isRefusal(text, of: .digits, readAs: turn.reader(of: text).answer(.digits)):
+            return leave(by: "optOut", because: "optOut", &turn)
         case .message, .silence, .unheard:
             let count = Int(turn.state.attributes.string("authenticationAttempts")) ?? 0
             turn.setAttributes(["authenticationAttempts": .whole(min(max(count, 0), 999) + 1)])

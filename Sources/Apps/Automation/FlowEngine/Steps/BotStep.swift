@@ -70,6 +70,7 @@ enum BotStep: StepKind {
             turn.actions.append(.startTimer(seconds: step.fields.int(at: "timeoutSeconds") ?? 0))
             turn.state.expectsSensitiveMessage = reply.expectsSensitiveMessage
             turn.state.isWithBot = true
+            turn.state.botAsksForConsent = reply.asksForConsent
             return .wait(.message)
         }
         _ = try turn.accept(result, at: step)

@@ -59,6 +59,18 @@ package struct PhraseReader {
 
     package func contains(_ kind: Kind) -> Bool { units.indices.contains { !ends(of: [kind], at: $0).isEmpty } }
 
+    var count: Int { units.count }
+
+    /// Whether only courtesies follow such a phrase.
+    func ends(with kind: Kind) -> Bool {
+        reach(from: units.indices.flatMap { ends(of: [kind], at: $0) }, over: [.courtesy]).contains(units.count)
+    }
+
+    /// Whether such a phrase has at most these numbers of units before and after it.
+    func has(_ kind: Kind, within before: Int, followedByAtMost after: Int) -> Bool {
+        (0...before).contains { ends(of: [kind], at: $0).contains { units.count - $0 <= after } }
+    }
+
     package func contains(phrase: String) -> Bool {
         let wanted = Self.units(of: phrase).map(\.text)
         return !wanted.isEmpty && !units.ranges(of: wanted).isEmpty

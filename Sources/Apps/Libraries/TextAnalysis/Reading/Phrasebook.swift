@@ -13,6 +13,12 @@ package struct Phrasebook: Sendable {
         /// The parts of a correction: "no, *the* name *is* Rob, *not* Bob", "*I meant* Rob".
         case revision, contrast, link, article
         case replacement
+        /// Refusals to answer. A plain no, a whole message, and the end of one.
+        case declining, skipping, withholding
+        /// The parts of a further one: "*I don't want to* *give* my name".
+        case unwilling, disclosing
+        /// Starts or ends a question to which "no" is an answer.
+        case polarQuestion
         /// ``Phrases`` and ``Words`` have the English for these.
         case person, request, greeting, yes, no, parting, goodbye, atALoss, refusal, wrong, filler, background
     }

@@ -16,15 +16,7 @@ actor CallerLine {
         case failed
     }
 
-    private struct Silence {
-        var isWanted = false
-        var playback: String?
-        var count = 0
-    }
-
     private static let keyLimit = 64
-    /// The ids of silences repeat, so that they are known after a restart.
-    private static let silenceIDs = 8
     private static let keyPause = Duration.seconds(4)
     private static let discardPause = Duration.seconds(2)
     /// The longest prompt, with a margin.
@@ -51,11 +43,13 @@ actor CallerLine {
 
     /// Outside a playback, Asterisk reports a key twice if its packets arrive together with those of the previous key,
     /// so silence is played behind a question. It holds up the channel's later commands until it is stopped.
-    private var silence = Silence()
+    private var silence = LineSilence()
     private var hasFailed = false
     private var hasApologized = false
     private var digits: [SpokenSentence: String] = [:]
     private var keys = ""
+    /// Whether the first of the keys was pressed before the end of a sentence.
+    private var hasEarlyKey = false
     /// A # that follows a complete answer by this time is dropped.
     private var hashDeadline = ContinuousClock.now
     private var heard = Heard.nothing
@@ -73,12 +67,8 @@ actor CallerLine {
         set { settings.withLock { $0 = newValue } }
     }
 
-    /// Stops a silence from before a restart.
-    static func stopSilences(of call: String, _ ari: ARIClient) async throws {
-        for number in 0..<silenceIDs { try await ari.stopPlayback("\(call).silence.\(number)") }
-    }
-
     func press(_ pressed: String) {
+        if keys.isEmpty { hasEarlyKey = false }
         for key in pressed where keys.count < Self.keyLimit {
             if key != "#" || .now > hashDeadline { keys.append(key) }
             hashDeadline = .now
@@ -195,6 +185,7 @@ actor CallerLine {
     func keys(upTo count: Int, seconds: Int, pause: Duration = CallerLine.keyPause) async throws -> String? {
         heard = .nothing
         guard try await awaitInput(seconds: seconds) else { return nil }
+        await interrupt()
         return try await collectKeys(upTo: count, pause: pause)
     }
 
@@ -206,21 +197,41 @@ actor CallerLine {
         if listening.needsSpeech, !canHear {
             return .unheard("The phone number has no provider with a transcription model.")
         }
+        while true {
+            if let input = try await answer(listening, heardBy: canHear ? recognizer : nil) { return input }
+        }
+    }
+
+    /// Returns nil after a key or words that are too early to be a consent. The question then continues.
+    private func answer(_ listening: Listening, heardBy recognizer: SpeechRecognizer?) async throws -> FlowInput? {
         heard = .nothing
-        let hearing = canHear ? Task { await hear(with: recognizer, isNeeded: listening.needsSpeech) } : nil
+        let hearing = recognizer.map { own in Task { await hear(with: own, isNeeded: listening.needsSpeech) } }
         defer { hearing?.cancel() }
         guard try await awaitInput(seconds: listening.seconds) else { return .silence }
+        let isEarly = listening.needsWholeQuestion && (!queue.isEmpty || (hasEarlyKey && !keys.isEmpty))
+        if !isEarly { await interrupt() }
         try await changes.wait(upTo: Self.utteranceLimit) {
             if case .speaking = heard { !keys.isEmpty } else { true }
         }
         hearing?.cancel()
+        if isEarly, !keys.isEmpty {
+            keys = ""
+            return nil
+        }
         guard keys.isEmpty else {
             return .message(listening.answer(ofKeys: try await collectKeys(upTo: listening.maximumKeys)))
         }
-        guard case .utterance(let samples) = heard else { return .unheard("The caller's audio did not arrive.") }
+        guard case .utterance(let samples) = heard, let recognizer else {
+            return .unheard("The caller's audio did not arrive.")
+        }
         startTicking()
         do {
-            return .message(try await recognizer.text(of: samples, expected: listening.expected))
+            let text = try await recognizer.text(of: samples, expected: listening.expected)
+            guard isEarly else { return .message(text) }
+            // A caller who has talked over the end of the question hears it again.
+            guard listening.mayInterrupt(with: text) else { return queue.isEmpty ? .silence : nil }
+            await interrupt()
+            return .message(text)
         } catch {
             try Task.checkCancellation()
             return .unheard("The transcription has failed. \(error)")
@@ -258,7 +269,7 @@ actor CallerLine {
         changes.notify()
     }
 
-    /// A key or the start of speech interrupts the question.
+    /// Waits for a key or the start of speech, also during the question.
     private func awaitInput(seconds: Int) async throws -> Bool {
         var hasInput: Bool { if case .nothing = heard { !keys.isEmpty } else { true } }
         stopTicking()
@@ -266,9 +277,7 @@ actor CallerLine {
         if player == nil, needsSilence { player = Task { await playQueue() } }
         changes.notify()
         try await changes.wait(upTo: Self.playLimit) { player == nil || hasInput }
-        guard try await changes.wait(upTo: .seconds(seconds), until: { hasInput }) else { return false }
-        await interrupt()
-        return true
+        return try await changes.wait(upTo: .seconds(seconds)) { hasInput }
     }
 
     /// A * at the start is an answer of its own.
@@ -322,6 +331,7 @@ actor CallerLine {
             let isPlayed = if let path = await next.value { await play(path, for: next) } else { false }
             if queue.first == next {
                 hasFailed = hasFailed || !isPlayed
+                hasEarlyKey = !keys.isEmpty
                 queue.removeFirst()
             }
         }
@@ -352,9 +362,7 @@ actor CallerLine {
     private var needsSilence: Bool { silence.isWanted && silence.playback == nil && music == nil }
 
     private func startSilence() async {
-        silence.count += 1
-        let id = "\(call).silence.\(silence.count % Self.silenceIDs)"
-        silence.playback = id
+        let id = silence.start(on: call)
         let media = Array(repeating: "sound:\(exchange.folder.path(.music, "silence"))", count: 6).joined(
             separator: ",")
         try? await exchange.ari.sendIfPresent("POST", "channels/\(channel)/play/\(id)", ["media": media])

@@ -115,7 +115,7 @@ extension Exchange {
                 if Browsers.isBrowser(channel) { browsers.claim(channel, for: stored.state.id) }
             }
             known.formUnion(stored.resources)
-            if stored.media.bridges.isEmpty { try await CallerLine.stopSilences(of: stored.state.id, ari) }
+            if stored.media.bridges.isEmpty { try await LineSilence.stopAll(of: stored.state.id, ari) }
             calls.append(stored)
         }
         for channel in all where channel.isInApplication || channel.id.hasPrefix("call-") {

@@ -50,7 +50,7 @@ extension Exchange {
     private func investigate(_ file: String, _ cause: UnreadableData) async throws -> LostCall {
         var call = LostCall(file: file, cause: cause, texts: QuotedTexts(folder.read(.calls, file) ?? []))
         guard file.wholeMatch(of: /call-[0-9a-f]{20}\.json/) != nil else { return call }
-        try await CallerLine.stopSilences(of: call.id, ari)
+        try await LineSilence.stopAll(of: call.id, ari)
         // Calls do not depend on PostgreSQL.
         let logged = try? await CallLog(services: services).latestRecord(ofCall: call.id)
         call.record = logged?.record
