@@ -31,6 +31,10 @@ extension CardMask {
         let scalars = Array(text.unicodeScalars)
         var found: [Finding] = []
         for (own, window) in Self.stretches(of: scalars) {
+            // After a card, a code alone is masked too.
+            guard Self.hasRow(of: found.isEmpty ? CardIssuer.lengths.lowerBound : 3, in: scalars, window) else {
+                continue
+            }
             let piece = ScannedText(Array(scalars[window]))
             for finding in findings(in: piece, beside: found.isEmpty ? .nothing : .nearby) {
                 let start = window.lowerBound + finding.range.lowerBound
@@ -39,6 +43,19 @@ extension CardMask {
             }
         }
         return found.isEmpty ? nil : Self.replacing(found, in: scalars)
+    }
+
+    /// Whether this many digits follow each other without a Latin letter between them. It is far cheaper than a scan.
+    private static func hasRow(of digits: Int, in scalars: [Unicode.Scalar], _ window: Range<Int>) -> Bool {
+        var count = 0
+        var index = window.lowerBound
+        while index < window.upperBound, count < digits {
+            let scalar = scalars[index]
+            let lowercase = scalar.value | 32
+            if lowercase >= 97, lowercase <= 122 { count = 0 } else if scalar.digit != nil { count += 1 }
+            index += 1
+        }
+        return count == digits
     }
 
     private static func stretches(of scalars: [Unicode.Scalar]) -> [(own: Range<Int>, window: Range<Int>)] {
