@@ -270,7 +270,7 @@ let package = Package(
         feature(
             "Automation", "Knowledge",
             ["CMD4C", "DocumentText", "Imports", "JourneyEvents", "LanguageModels", "TermSearch"]),
-        feature("Automation", "Bots", ["Drafts", "FlowEngine", "Knowledge", "Reporting", "GoogleAccounts"]),
+        feature("Automation", "Bots", ["BusinessHours", "Drafts", "FlowEngine", "Knowledge", "Reporting", "GoogleAccounts"]),
         feature("Automation", "DataActions", ["Alerts", "CPostgres", "Expressions", hummingbird]),
         feature("Automation", "Flows", ["Accounts", "Bots", "BusinessHours", "DataActions", "YAMLDocuments"]),
         feature("Automation", "FlowRuns", ["Alerts", "FlowEngine", "Flows", "PhoneZones"]),

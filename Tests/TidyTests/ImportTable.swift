@@ -134,7 +134,7 @@ enum ImportTable {
             10,
             feature + " ConfigurationBatches Dispatch Expressions FlowEngine Hummingbird Imports Knowledge"
                 + " Drafts LanguageModels Reporting SaidValues Primitives Tables TextAnalysis JourneyEvents"
-                + " Alerts Cryptography GoogleAccounts"),
+                + " Alerts BusinessHours Cryptography GoogleAccounts"),
         "Assist": Row(11, feature + " AgentScripts Bots Desktop Knowledge LanguageModels MessageStore TextAnalysis"),
         "SCIM": Row(8, "JSONDocuments TandemSDK Foundation"),
         "Accounts": Row(

@@ -143,11 +143,14 @@ struct BotCheck {
             expect(!isAddress || template.isCardAddress, path, CardMessage.addressRule)
             let report = template.check { name in
                 slots.first { $0.name == name }.map { .init(declared: $0.kind.typeName) }
+                    ?? (name == HoursText.variable ? .string : nil)
             }
             typeProblems += report.fatalMistakes.map { FieldProblem(path, $0) }
             for name in template.references.map(\.name) {
                 let slot = slots.first { $0.name == name }
-                expect(slot != nil, path, "uses {{\(name)}}, which is no slot that is filled by then")
+                expect(
+                    slot != nil || name == HoursText.variable, path,
+                    "uses {{\(name)}}, which is no slot that is filled by then")
                 expect(slot?.sensitive != true, path, "uses the sensitive slot \(name)")
             }
         } catch {

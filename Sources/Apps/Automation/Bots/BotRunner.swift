@@ -79,6 +79,7 @@ package struct BotRunner: Sendable {
         context.country = try await services.country()
         var turn = DialogTurn(
             bot, dialog: dialog, request: request, context: context, phrases: bot.phrases(in: services.catalogue))
+        turn.openingHours = try await HoursText.read(for: bot, now: context.now, customerZone: zone, services)
         let understanding = try await BotUnderstanding(bot, runner: self, caller: caller, request: request)
         do {
             if let service = bot.service {

@@ -50,6 +50,8 @@ extension DialogTurn {
     }
 
     private func scope(of task: Dialog.Task) -> ExpressionScope {
-        ExpressionScope(object: bot[intent: task.intent]?.values(of: task) ?? [:], now: context.now)
+        let values = bot[intent: task.intent]?.values(of: task) ?? [:]
+        let hours = values[HoursText.variable] ?? openingHours.map(JSONValue.text)
+        return ExpressionScope(object: values.setting(HoursText.variable, to: hours), now: context.now)
     }
 }

@@ -26,6 +26,8 @@ package struct DialogTurn {
     package internal(set) var cause: HandOverCause?
     /// The message without its sensitive parts.
     package internal(set) var masked = ""
+    /// The value of ``HoursText/variable``.
+    var openingHours: String?
     /// The likeliest intent, even below the threshold.
     var guess: Dialog.Task?
     /// A second intent that is about as likely.

@@ -76,10 +76,10 @@ struct WritingRoutes: Sendable {
             return result
         }
 
-        /// A visitor is addressed by the name that they gave. The name in a record needs a proof.
+        /// A visitor is addressed by the name that they gave. A record that they have only claimed is not used.
         private func customerName() async -> String? {
             if let given = turn.conversation.attributes["visitorName"]?.nonBlank { return given }
-            guard let id = turn.conversation.customerId, turn.conversation.customerProved == true else {
+            guard let id = turn.conversation.customerId, turn.conversation.customerUnverified != true else {
                 return nil
             }
             return try? await turn.cluster.customerRecords([id]).first?.name
