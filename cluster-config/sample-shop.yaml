@@ -85,8 +85,8 @@ serviceLines:
     skills: [{skill: gear-advice, minimumProficiency: 2}]
     emergency: *emergency
 
-# The matching treatment with the lowest order applies. The greetings name no customer, because a visitor can type
-# any email address. A deployment that has a flow does not send them.
+# The matching treatment with the lowest order applies. A typed email address gets none: a visitor must have signed in.
+# A deployment that has a flow does not send the greetings.
 treatments:
   - id: shop-gold
     name: Fernway gold members
@@ -377,11 +377,12 @@ flows:
       - {id: find-contact, type: dataAction, action: crm-find-contact, inputs: {email: "{{customer.email}}"}, saveAs: crm, failure: unknown}
       - {id: one-match, type: branch, cases: [{when: crm.count == 1, next: known}], next: unknown}
       - {id: known, type: outcome, name: Found in the CRM, result: success}
-      - id: welcome-back
-        type: say
-        text: Welcome back to Fernway, {{crm.firstName}}. One of our team will be with you shortly.
-        note: A visitor can type any address. A real shop verifies it before it shows a name.
-        next: attach-record
+      - id: is-proved
+        type: branch
+        cases: [{when: customer.verified == true, next: welcome-back}]
+        next: welcome
+        note: Anyone can type an address. Only a visitor who has signed in gets the customer's name and level.
+      - {id: welcome-back, type: say, text: "Welcome back to Fernway, {{crm.firstName}}. One of our team will be with you shortly.", next: attach-record}
       - {id: unknown, type: outcome, name: Found in the CRM, result: failure}
       - {id: welcome, type: say, text: Thank you for choosing Fernway. One of our team will be with you shortly.}
       - id: attach-record
@@ -394,7 +395,7 @@ flows:
       - id: choose-route
         type: decisionTable
         table: shop-routing
-        inputs: {topic: "{{topic}}", level: "{{crm.level}}"}
+        inputs: {topic: "{{topic}}", level: "{{customer.verified == true ? crm.level : null}}"}
         saveAs: route
         noMatch: to-support
         failure: to-support
@@ -404,9 +405,15 @@ flows:
         priority: "{{route.priority}}"
         skills: ["{{route.skill}}"]
         preferredAgents: ["{{crm.agents}}"]
+        note: Fernway prefers these agents also for a typed address. That tells the visitor nothing, and gives no priority.
       - {id: to-support, type: transfer, queue: shop-support}
     tests:
-      - name: A gold member is greeted by name
+      - name: A typed address gets neither the name nor the priority
+        context: {customer: {verified: false}}
+        results: [{step: find-contact, value: {count: 1, id: c-1001, name: Maya Lindqvist, firstName: Maya, level: Gold}}]
+        expect: {says: [Thank you], priority: 0, status: transferred}
+      - name: A gold member who has signed in is greeted by name
+        context: {customer: {verified: true}}
         inputs: {topic: returns}
         results: [{step: find-contact, value: {count: 1, id: c-1001, name: Maya Lindqvist, firstName: Maya, level: Gold}}]
         expect: {says: [Maya], attributes: {crmId: c-1001}, status: transferred}

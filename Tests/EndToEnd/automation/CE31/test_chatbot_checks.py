@@ -190,7 +190,7 @@ def test_CE31_check_9_the_survey_runs_only_if_its_condition_is_true(centre, know
         step("rate", "survey", name="satisfaction", text="How did we do?", next="goodbye"),
         next="decide",
     )
-    deployment = centre.deployment(knowledge.queue, "Asks for the address", flow=flow, askEmail=True)
+    deployment = centre.deployment(knowledge.queue, "Asks for the address", flow=flow, askEmail=True, routeByClaim=True)
     widget = WidgetPage(people.visitor(deployment)).start(email=centre.email("ada"))
 
     widget.send("When are you open?")

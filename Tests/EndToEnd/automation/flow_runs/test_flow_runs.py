@@ -80,7 +80,7 @@ def test_identify_links_the_conversation_and_its_callback_to_the_customer(centre
     until_equal(lambda: len(centre.admin.get("/customers", email=centre.email("ada"))["items"]), 1)
     flow = publish_flow(
         centre,
-        step("who", "identify", email=centre.email("ada"), failure="end"),
+        step("who", "identify", email=centre.email("ada"), verified=True, failure="end"),
         ask("number", text="Your number, {{customer.name}}?"),
         step("book", "callback", number="{{number}}", queue=queue, failure="number"),
         END,

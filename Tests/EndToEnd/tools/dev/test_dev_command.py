@@ -39,9 +39,10 @@ def test_every_topic_of_the_shop_reaches_the_agent_who_is_on_queue(stack, centre
         visitor = Visitor(stack.url, stack.url, "demo", topic=topic["id"], name="Maya", email="maya@example.com")
         conversation = visitor.say("Hello")
         assert centre.accept(sam) == conversation
-        assert visitor.texts()[1].startswith("Welcome back to Fernway, Maya.")
+        assert visitor.texts()[1] == "Thank you for choosing Fernway. One of our team will be with you shortly."
         routed = centre.conversation(conversation)
         assert (routed["attributes"]["crmId"], routed["decisions"][0]["table"]) == ("c-1001", "shop-routing")
+        assert (routed["priority"], routed.get("treatment"), routed["customerBasis"]) == (0, None, "claim")
         journey = sam.api.get(f"/conversations/{conversation}/journey")["items"]
         assert "order.shipped" in [event["type"] for event in journey]
 
