@@ -120,8 +120,8 @@ class Calls:
 
     @property
     def carrier(self):
-        """The carrier of the test's callers."""
-        self._carrier = self._carrier or self.trunk()
+        """The carrier of the test's callers. It does not encrypt, so it is declared private, for payments."""
+        self._carrier = self._carrier or self.trunk(isPrivate=True)
         return self._carrier
 
     @carrier.setter

@@ -51,7 +51,7 @@ def test_a_call_is_rescued_twice_and_behaves_like_any_other(stack, centre, calls
 
 
 def test_a_card_entry_starts_again_and_takes_keys(stack, centre, calls, ivr, stripe):
-    calls.carrier = calls.trunk(rescuesCalls=True)
+    calls.carrier = calls.trunk(rescuesCalls=True, isPrivate=True)
     caller = ivr.call(payment_line(ivr, stripe.application(timeoutSeconds=30))).expect(ASK_NUMBER)
     caller.press(card_keys()[:6])
 
