@@ -13,6 +13,7 @@ struct SurveyReplyTests {
         ("My tent leaks", 7_200, false), ("Where is my parcel?", 20, false), ("我的包裹在哪里？", 20, false),
         ("I also need a new invoice", 20, false), ("Hi, my tent leaks", 20, false), ("Good morning", 20, false),
         ("Let me talk to an agent", 20, false), ("Ich möchte noch etwas bestellen", 20, false),
+        ("skip", 20, true),
     ])
     func aCommentIsPromptAndAsksForNothing(text: String, delay: Int, isTaken: Bool) {
         #expect(takes(text, after: delay, Self.comment) == isTaken)

@@ -51,6 +51,8 @@ extension FlowProgram {
     package func takes(_ reply: SurveyReply, in state: FlowState, now: Date) -> Bool {
         let isFreeText = asksForText(in: state)
         guard !reply.mayBeRequest(isFreeText: isFreeText) else { return false }
+        // A refusal ends the survey, and is no new request.
+        if Turn(program: self, now: now, state: state).isRefusal(reply.text, of: nil, readAs: .nothing) { return true }
         return reply.mayBeScore || isAnswered(state, by: step(state, .message(reply.text), now: now).actions)
     }
 }

@@ -27,7 +27,7 @@ extension Turn {
         case .choice: return reading == .nothing && isWithheld
         default:
             // After "Did you mean", a no only rejects the candidates.
-            let isDeclined = state.candidates.isEmpty && books.contains { $0.declines(text) || $0.isAtALoss(text) }
+            let isDeclined = state.candidates.isEmpty && books.contains { $0.declines(text) }
             return reading == .nothing && (isWithheld || isDeclined)
         }
     }
