@@ -37,6 +37,7 @@ import Testing
         #expect(bench.state.work?.basis == .flow)
         bench.connected(agent: ann)
         bench.give(.end(by: ann))
+        bench.withdrawn(wasConnected: true)
         bench.give(.follow(text, within: .seconds(60)))
         #expect(bench.state.work?.basis == .senderAddress)
         bench.give(.unlink(Samples.zoe, dropping: []))
