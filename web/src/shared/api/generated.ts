@@ -256,6 +256,7 @@ export type AgentShifts = {
   daysOff: string[];
   name: string;
   overlays: AgendaEntry[];
+  paidDaysOff: number[];
   paidMinutes: number;
   shifts: Shift[];
   warnings: ScheduleWarning[];
@@ -1018,6 +1019,7 @@ export type BotTexts = {
   resume?: string | null;
   somethingElse?: string | null;
   source?: string | null;
+  startAgain?: string | null;
   unknown?: string | null;
   waiting?: string | null;
   whatToChange?: string | null;
@@ -1123,11 +1125,14 @@ export type BusinessUnitInput = {
 
 export type BusinessUnitList = { items: BusinessUnit[]; nextCursor?: string | null };
 
+export type CRMAgentStatus = { status: "available" | "busy" | "away" | "offline" };
+
 export type CRMConnector = {
   createEntry?: string | null;
   crmUrl: string;
   desktop: string;
   division?: string | null;
+  findAgent?: string | null;
   findByEmail?: string | null;
   findByPhone?: string | null;
   findEntry?: string | null;
@@ -1136,6 +1141,7 @@ export type CRMConnector = {
   panelUrl: string;
   queues?: string[] | null;
   scriptUrl?: string | null;
+  setStatus?: string | null;
   syncsPresence?: boolean | null;
   updateEntry?: string | null;
   vendor: "salesforce" | "dynamics" | "zendesk" | "servicenow";
@@ -1147,6 +1153,7 @@ export type CRMConnectorInput = {
   crmUrl: string;
   desktop: string;
   division?: string | null;
+  findAgent?: string | null;
   findByEmail?: string | null;
   findByPhone?: string | null;
   findEntry?: string | null;
@@ -1155,6 +1162,7 @@ export type CRMConnectorInput = {
   panelUrl: string;
   queues?: string[] | null;
   scriptUrl?: string | null;
+  setStatus?: string | null;
   syncsPresence?: boolean | null;
   updateEntry?: string | null;
   vendor: "salesforce" | "dynamics" | "zendesk" | "servicenow";
@@ -1423,7 +1431,9 @@ export type CallbackRules = {
 };
 
 export type Campaign = {
+  allowsDuplicates?: boolean | null;
   alwaysRunning?: boolean | null;
+  anyHour?: boolean | null;
   callableTimes?: string | null;
   consentPurpose?: string | null;
   dialing?: DialingSettings | null;
@@ -1431,6 +1441,7 @@ export type Campaign = {
   doNotContactLists?: string[] | null;
   filter?: string | null;
   id: string;
+  ignoredDoNotContactLists?: string[] | null;
   limits?: AttemptLimits | null;
   list: string;
   messaging?: MessagingSettings | null;
@@ -1462,7 +1473,7 @@ export type CampaignAttempt = {
   placed: boolean;
   position: number;
   queue?: string | null;
-  result?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "read" | "undelivered" | "rejected" | "limited" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "noConsent" | "outsideHours" | "spacing" | "dailyLimit" | "weeklyLimit" | "inProgress" | "possibleOptOut" | null;
+  result?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "read" | "undelivered" | "rejected" | "limited" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "noConsent" | "duplicate" | "outsideHours" | "spacing" | "dailyLimit" | "weeklyLimit" | "inProgress" | "possibleOptOut" | null;
   secondsToFlow?: number | null;
   sender?: string | null;
   senderName?: string | null;
@@ -1480,7 +1491,7 @@ export type CampaignContact = {
   contact: ListContact;
   detail?: string | null;
   dueAt?: string | null;
-  reason?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "read" | "undelivered" | "rejected" | "limited" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "noConsent" | "outsideHours" | "spacing" | "dailyLimit" | "weeklyLimit" | "inProgress" | "possibleOptOut" | null;
+  reason?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "read" | "undelivered" | "rejected" | "limited" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "noConsent" | "duplicate" | "outsideHours" | "spacing" | "dailyLimit" | "weeklyLimit" | "inProgress" | "possibleOptOut" | null;
   state: "ready" | "waiting" | "inProgress" | "done" | "skipped";
 };
 
@@ -1508,7 +1519,9 @@ export type CampaignDay = {
 };
 
 export type CampaignInput = {
+  allowsDuplicates?: boolean | null;
   alwaysRunning?: boolean | null;
+  anyHour?: boolean | null;
   callableTimes?: string | null;
   consentPurpose?: string | null;
   dialing?: DialingSettings | null;
@@ -1516,6 +1529,7 @@ export type CampaignInput = {
   doNotContactLists?: string[] | null;
   filter?: string | null;
   id?: string | null;
+  ignoredDoNotContactLists?: string[] | null;
   limits?: AttemptLimits | null;
   list: string;
   messaging?: MessagingSettings | null;
@@ -2420,7 +2434,7 @@ export type ConversationCampaign = {
   callable?: boolean | null;
   campaignName?: string | null;
   dialsAt?: string | null;
-  earlierResults: ("live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "read" | "undelivered" | "rejected" | "limited" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "noConsent" | "outsideHours" | "spacing" | "dailyLimit" | "weeklyLimit" | "inProgress" | "possibleOptOut")[];
+  earlierResults: ("live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "read" | "undelivered" | "rejected" | "limited" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "noConsent" | "duplicate" | "outsideHours" | "spacing" | "dailyLimit" | "weeklyLimit" | "inProgress" | "possibleOptOut")[];
   isBlocked: boolean;
   isPreview: boolean;
   values: ContactValue[];
@@ -3001,6 +3015,12 @@ export type DeliveryReport = {
 };
 
 export type DeliveryResult = { state?: "pending" | "sent" | "delivered" | "read" | "failed" | null };
+
+export type DemoCall = { number: string; sdp: string };
+
+export type DemoKeys = { keys: string };
+
+export type DemoPhone = { isAvailable: boolean };
 
 export type Departure = {
   callbacks: number;
@@ -5129,7 +5149,7 @@ export type ListContact = {
   callable: boolean;
   id: number;
   lastAttemptAt?: string | null;
-  lastResult?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "read" | "undelivered" | "rejected" | "limited" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "noConsent" | "outsideHours" | "spacing" | "dailyLimit" | "weeklyLimit" | "inProgress" | "possibleOptOut" | null;
+  lastResult?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "read" | "undelivered" | "rejected" | "limited" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "noConsent" | "duplicate" | "outsideHours" | "spacing" | "dailyLimit" | "weeklyLimit" | "inProgress" | "possibleOptOut" | null;
   lastWrapUpCode?: string | null;
   values: Record<string, string>;
 };
@@ -5785,6 +5805,7 @@ export type MessageInput = {
   attachments?: Attachment[] | null;
   cards?: Card[] | null;
   choice?: MessageChoiceInput | null;
+  forward?: boolean | null;
   from?: "customer" | "agent" | "system" | null;
   lease?: number | null;
   payload?: string | null;
@@ -5909,6 +5930,7 @@ export type ModelProviderList = { items: ModelProvider[]; nextCursor?: string | 
 export type ModelProviderTest = {
   chat?: ModelTest | null;
   embeddings?: ModelTest | null;
+  longPrompt?: ModelTest | null;
   rerank?: ModelTest | null;
   sentiment?: ModelTest | null;
   speech?: ModelTest | null;
@@ -6033,6 +6055,7 @@ export type NewNotification = {
   doNotContactLists?: string[] | null;
   expiresInSeconds?: number | null;
   html?: string | null;
+  ignoredDoNotContactLists?: string[] | null;
   queue?: string | null;
   replyHours?: number | null;
   sensitive?: boolean | null;
@@ -6058,6 +6081,8 @@ export type NewReply = {
 };
 
 export type NewReportExport = { format: "csv" | "xlsx" | "pdf"; name: string; query: ReportQuery };
+
+export type NewRevocations = { sealed: string };
 
 export type NewRightsChange = { sealed: string };
 
@@ -7808,6 +7833,8 @@ export type RetryMinutes = {
   noAnswer?: number | null;
 };
 
+export type RevocationPage = { nextCursor?: string | null; sealed?: string | null };
+
 export type RewriteRequest = { change: "shorter" | "friendlier" | "formal" | "spelling"; text: string };
 
 export type RightsChange = { sealed: string; time: string };
@@ -8107,6 +8134,17 @@ export type SMPPNumberList = { items: SMPPNumber[]; nextCursor?: string | null }
 
 export type SQLRequest = { query: string; readOnly?: boolean | null; rowLimit?: number | null };
 
+export type SampleMail = {
+  division?: string | null;
+  from: string;
+  subject: string;
+  text: string;
+  time: string;
+  to: string[];
+};
+
+export type SampleMailList = { items: SampleMail[]; nextCursor?: string | null };
+
 export type SavedContacts = { added: number; ids: number[] };
 
 export type SavedSearch = { id?: string | null; name: string; query: string };
@@ -8334,6 +8372,10 @@ export type ScriptViewBlock = {
   type: "text" | "notice" | "data" | "link" | "field" | "button";
   url?: string | null;
 };
+
+export type SealedRevocations = { sealed: string; time: string };
+
+export type SealedRevocationsPage = { asOf: string; items: SealedRevocations[]; nextCursor?: string | null };
 
 export type SearchAuditAuthor = { id: string; name: string };
 
@@ -9031,7 +9073,7 @@ export type SurveyResponse = {
   answeredAt?: string | null;
   answers: SurveyAnswer[];
   conversation: string;
-  delivery?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "read" | "undelivered" | "rejected" | "limited" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "noConsent" | "outsideHours" | "spacing" | "dailyLimit" | "weeklyLimit" | "inProgress" | "possibleOptOut" | null;
+  delivery?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "read" | "undelivered" | "rejected" | "limited" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "noConsent" | "duplicate" | "outsideHours" | "spacing" | "dailyLimit" | "weeklyLimit" | "inProgress" | "possibleOptOut" | null;
   expiresAt: string;
   form: string;
   formName: string;
@@ -9273,6 +9315,7 @@ export type TimeOffDay = {
   date: string;
   isWorkday: boolean;
   limitMinutes?: number | null;
+  minutes: number;
   waiting: number;
 };
 
@@ -9330,6 +9373,7 @@ export type TimeOffRequest = {
   code: string;
   createdAt: string;
   dates: string[];
+  dayMinutes: number[];
   decidedBy?: string | null;
   from?: string | null;
   id: number;
@@ -9512,7 +9556,7 @@ export type TransferInput = {
   skills?: SkillRequest[] | null;
 };
 
-export type TransferQueue = { id: string; name: string; waiting: number };
+export type TransferQueue = { agentsOnQueue?: number | null; id: string; name: string; waiting: number };
 
 export type TransferTargets = { agents: TransferAgent[]; more: boolean; queues: TransferQueue[] };
 
@@ -9657,6 +9701,7 @@ export type Trunk = {
   host: string;
   id: string;
   identityHeader?: "assertedIdentity" | "preferredIdentity" | "remotePartyId" | "omitted" | null;
+  isPrivate?: boolean | null;
   keys?: "automatic" | "rfc4733" | "info" | "inband" | null;
   marksPhoneNumbers?: boolean | null;
   maximumChannels?: number | null;
@@ -9673,7 +9718,6 @@ export type Trunk = {
   srtp?: boolean | null;
   transport?: "tls" | "tcp" | "udp" | null;
   username?: string | null;
-  verifiesReturnPath?: boolean | null;
 };
 
 export type TrunkInput = {
@@ -9693,6 +9737,7 @@ export type TrunkInput = {
   host: string;
   id?: string | null;
   identityHeader?: "assertedIdentity" | "preferredIdentity" | "remotePartyId" | "omitted" | null;
+  isPrivate?: boolean | null;
   keys?: "automatic" | "rfc4733" | "info" | "inband" | null;
   marksPhoneNumbers?: boolean | null;
   maximumChannels?: number | null;
@@ -9710,7 +9755,6 @@ export type TrunkInput = {
   srtp?: boolean | null;
   transport?: "tls" | "tcp" | "udp" | null;
   username?: string | null;
-  verifiesReturnPath?: boolean | null;
 };
 
 export type TrunkList = { items: Trunk[]; nextCursor?: string | null };
@@ -11072,6 +11116,7 @@ export type Routes = {
     "/application-backups/{id}/files/{fileId}": { request: { path: { fileId: string; id: string } }; response: Blob };
     "/application-backups/{id}/rows": { request: { path: { id: string }; query?: { cursor?: string } }; response: BackupRows };
     "/application-erasures": { request: { query?: { cursor?: string; limit?: number } }; response: ErasureDigestList };
+    "/application-revocations": { request: { query?: { cursor?: string } }; response: RevocationPage };
     "/attendants": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: AttendantList;
@@ -11200,7 +11245,7 @@ export type Routes = {
           limit?: number;
           list?: string;
           mode?: string;
-          result?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "read" | "undelivered" | "rejected" | "limited" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "noConsent" | "outsideHours" | "spacing" | "dailyLimit" | "weeklyLimit" | "inProgress" | "possibleOptOut";
+          result?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "read" | "undelivered" | "rejected" | "limited" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "noConsent" | "duplicate" | "outsideHours" | "spacing" | "dailyLimit" | "weeklyLimit" | "inProgress" | "possibleOptOut";
           to?: string;
         };
       };
@@ -11216,7 +11261,7 @@ export type Routes = {
           from?: string;
           list?: string;
           mode?: string;
-          result?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "read" | "undelivered" | "rejected" | "limited" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "noConsent" | "outsideHours" | "spacing" | "dailyLimit" | "weeklyLimit" | "inProgress" | "possibleOptOut";
+          result?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "read" | "undelivered" | "rejected" | "limited" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "noConsent" | "duplicate" | "outsideHours" | "spacing" | "dailyLimit" | "weeklyLimit" | "inProgress" | "possibleOptOut";
           to?: string;
         };
       };
@@ -11240,7 +11285,7 @@ export type Routes = {
           cursor?: string;
           limit?: number;
           q?: string;
-          reason?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "read" | "undelivered" | "rejected" | "limited" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "noConsent" | "outsideHours" | "spacing" | "dailyLimit" | "weeklyLimit" | "inProgress" | "possibleOptOut";
+          reason?: "live" | "transferred" | "optOut" | "abandoned" | "machine" | "hungUp" | "noAnswer" | "busy" | "badNumber" | "failed" | "cancelled" | "sent" | "delivered" | "read" | "undelivered" | "rejected" | "limited" | "unknown" | "declined" | "withdrawn" | "doNotContact" | "optedOut" | "uncallable" | "filtered" | "rule" | "noAddress" | "noRoute" | "unknownTimeZone" | "missingValue" | "previewOnly" | "tooLong" | "attemptLimit" | "noConsent" | "duplicate" | "outsideHours" | "spacing" | "dailyLimit" | "weeklyLimit" | "inProgress" | "possibleOptOut";
           state?: "ready" | "waiting" | "inProgress" | "done" | "skipped";
         };
       };
@@ -11347,6 +11392,10 @@ export type Routes = {
     "/cluster/join-tokens": { request: unknown; response: JoinTokenList };
     "/cluster/operations": { request: unknown; response: OperationList };
     "/cluster/operations/{id}": { request: { path: { id: string } }; response: OperationOrErasure };
+    "/cluster/revocations": {
+      request: { query?: { cursor?: string; from?: string; limit?: number; sort?: "id" } };
+      response: SealedRevocationsPage;
+    };
     "/cluster/rights-changes": {
       request: { query?: { cursor?: string; from?: string; limit?: number; sort?: "id" } };
       response: RightsChangePage;
@@ -11719,6 +11768,10 @@ export type Routes = {
       request: { query?: { cursor?: string; kind?: string; limit?: number; q?: string } };
       response: ChangeEntryList;
     };
+    "/demo/calls/{id}": { request: { path: { id: string } }; response: undefined };
+    "/demo/mails": { request: unknown; response: SampleMailList };
+    "/demo/phone": { request: unknown; response: DemoPhone };
+    "/demo/relay-servers": { request: unknown; response: IceServerList };
     "/desk-phones": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: DeskPhoneList;
@@ -13150,6 +13203,7 @@ export type Routes = {
     "/cluster/nodes/{id}/undrain": { request: { path: { id: string }; body?: EmptyInput }; response: undefined };
     "/cluster/operations/{id}/cancel": { request: { path: { id: string }; body?: EmptyInput }; response: Operation };
     "/cluster/rebalance": { request: { body: RebalanceInput }; response: PlacementPlan | Operation };
+    "/cluster/revocations": { request: { body: NewRevocations }; response: undefined };
     "/cluster/rights-changes": { request: { body: NewRightsChange }; response: undefined };
     "/cluster/shards/{n}/move": { request: { path: { n: string }; body: ShardMoveInput }; response: Operation };
     "/cluster/shards/{n}/transfer-leader": { request: { path: { n: string }; body: LeaderTransferInput }; response: ShardLeader };
@@ -13378,6 +13432,8 @@ export type Routes = {
     "/decision-tables/{id}/import": { request: { path: { id: string }; body: TableImportInput }; response: TableImport };
     "/decision-tables/{id}/publish": { request: { path: { id: string }; body?: RulePublishInput }; response: DecisionTable };
     "/decision-tables/{id}/rollback": { request: { path: { id: string }; body: RuleRollbackInput }; response: DecisionTable };
+    "/demo/calls": { request: { body: DemoCall }; response: PhoneConnection };
+    "/demo/calls/{id}/keys": { request: { path: { id: string }; body: DemoKeys }; response: undefined };
     "/development-files": { request: { query: { name: string }; body: Blob }; response: DevelopmentFile };
     "/directory/heartbeat": { request: unknown; response: OwnStatus };
     "/do-not-contact-lists/{id}/checks": {
@@ -13773,6 +13829,7 @@ export type Routes = {
     "/conversations/{id}/protection": { request: { path: { id: string }; body?: EmptyInput }; response: undefined };
     "/conversations/{id}/read-marks": { request: { path: { id: string }; body: ReadMarkInput }; response: ReadMarks };
     "/conversations/{id}/recording-pause": { request: { path: { id: string }; body: RecordingPause }; response: undefined };
+    "/conversations/{id}/retention": { request: { path: { id: string }; body?: EmptyInput }; response: undefined };
     "/conversations/{id}/screens/{part}/chunks/{number}": {
       request: {
         path: { id: string; number: string; part: string };
@@ -13787,6 +13844,7 @@ export type Routes = {
     };
     "/copilots/{id}": { request: { path: { id: string }; body: CopilotInput }; response: Copilot };
     "/crm-connectors/{id}": { request: { path: { id: string }; body: CRMConnectorInput }; response: CRMConnector };
+    "/crm-connectors/{id}/agent-status": { request: { path: { id: string }; body: CRMAgentStatus }; response: undefined };
     "/custom-metrics/{id}": { request: { path: { id: string }; body: CustomMetricInput }; response: CustomMetric };
     "/customer-languages/{id}": {
       request: { path: { id: string }; body: CustomerLanguageInput };
@@ -13811,6 +13869,7 @@ export type Routes = {
       request: { path: { id: string; version: string }; body: DecisionTableVersionInput };
       response: DecisionTable;
     };
+    "/demo/quality": { request: { body: BrowserQuality }; response: undefined };
     "/desk-phones/{id}": { request: { path: { id: string }; body: DeskPhoneInput }; response: DeskPhone };
     "/directory/location": { request: { body: LocationReport }; response: OwnLocation };
     "/directory/location-consent": { request: unknown; response: OwnLocation };
@@ -14129,6 +14188,7 @@ export type Routes = {
     "/conversations/{id}/customer-notes/{noteId}": { request: { path: { id: string; noteId: string } }; response: undefined };
     "/conversations/{id}/participants/{segment}": { request: { path: { id: string; segment: string } }; response: Conversation };
     "/conversations/{id}/protection": { request: { path: { id: string } }; response: undefined };
+    "/conversations/{id}/retention": { request: { path: { id: string } }; response: undefined };
     "/conversations/{id}/shares/{userId}": { request: { path: { id: string; userId: string } }; response: undefined };
     "/copilots/{id}": { request: { path: { id: string } }; response: undefined };
     "/crm-connectors/{id}": { request: { path: { id: string } }; response: undefined };
@@ -14147,6 +14207,7 @@ export type Routes = {
     "/data-actions/{id}": { request: { path: { id: string } }; response: undefined };
     "/decision-tables/{id}": { request: { path: { id: string } }; response: undefined };
     "/decision-tables/{id}/draft": { request: { path: { id: string } }; response: DecisionTable };
+    "/demo/calls/{id}": { request: { path: { id: string } }; response: undefined };
     "/desk-phones/{id}": { request: { path: { id: string } }; response: undefined };
     "/directory/location-consent": { request: unknown; response: undefined };
     "/do-not-contact-lists/{id}": { request: { path: { id: string } }; response: undefined };
