@@ -107,7 +107,8 @@ extension Call {
         bodyChecksum = BodyChecksum()
         do {
             if request.headers.contains(.contentEncoding) {
-                _ = try await bytes(limit: expected.size)
+                // Compression can make a body larger.
+                _ = try await bytes(limit: expected.size + Self.jsonLimit)
             } else {
                 try await readPieces(limit: expected.size) { _ in }
             }
