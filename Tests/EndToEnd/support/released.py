@@ -22,6 +22,7 @@ from support.postgres import Postgres
 from support.processes import ROOT, Child, program
 from support.stack import LINK_OFFSET, Stack
 from support.tokens import LIFETIME_SECONDS, sign_token
+from support.upgraded_answers import upgraded
 from support.waiting import TIMEOUT_SECONDS
 
 RELEASES = ROOT / "Tests/Released"
@@ -197,5 +198,5 @@ class ReleaseStack(FixedPortStack):
         return [
             line
             for path in sorted(answers.keys() - skipped)
-            for line in differences(answers[path], response_to(admin, path), {"asOf"}, path, lists_grow=True)
+            for line in differences(upgraded(answers[path], path), response_to(admin, path), {"asOf"}, path, True)
         ]

@@ -20,7 +20,7 @@ class NewSecret:
 
     def __init__(self, centre):
         self.admin = centre.admin
-        self.client = ApiClient(centre)
+        self.client = ApiClient(centre, roles=["integration"])
         self.admin.delete(self.client.secret_path)
         self.key = uuid.uuid4().hex
 
