@@ -27,11 +27,12 @@ package struct NumberStyle: Sendable {
         return String(number.formatted(style).map { Self.plainMarks[$0] ?? $0 })
     }
 
+    /// A country refines only its own language: an English voice would misread a German amount.
     private var locale: Locale? {
         let usual = country.map { Locale.Language(identifier: "und-\($0)").maximalIdentifier }
-        guard let identifier = language?.text ?? usual else { return nil }
+        let isUsual = language.map { usual?.hasPrefix("\($0)-") == true } ?? true
+        guard let identifier = isUsual ? usual : language?.text else { return nil }
         var components = Locale.Components(identifier: identifier)
-        components.languageComponents.region = components.languageComponents.region ?? country.map { Locale.Region($0) }
         components.numberingSystem = "latn"
         return Locale(components: components)
     }
