@@ -38,6 +38,7 @@ export const attemptResults: Readonly<Record<AttemptResult, string>> = defineLab
   tooLong: "Message too long",
   attemptLimit: "No attempts left",
   noConsent: "No consent",
+  duplicate: "Same person as another contact",
   outsideHours: "Outside callable times",
   spacing: "Pause between attempts",
   dailyLimit: "Daily limit reached",

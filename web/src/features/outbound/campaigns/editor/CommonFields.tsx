@@ -18,9 +18,13 @@ import { t } from "./texts";
 export function ComplianceFields({ channel, references }: { channel: Channel; references: References }) {
   const isVoice = channel === "voice";
   const lists = references["do-not-contact-lists"];
+  const { value: required = [] } = useValue<string[]>("/doNotContactLists");
+  const { value: times } = useValue<string>("/callableTimes");
+  const { value: anyHour } = useValue<boolean>("/anyHour");
   return (
     <Section title={t("compliance")} description={t("complianceAbout")}>
-      <ReferencesField at="/doNotContactLists" label={t("doNotContactLists")} among={lists} />
+      <ReferencesField at="/ignoredDoNotContactLists" label={t("ignoredLists")} among={lists} />
+      {required.length > 0 && <ReferencesField at="/doNotContactLists" label={t("requiredLists")} among={lists} />}
       <div className="editing-row">
         <ReferenceField
           at="/optOutList"
@@ -29,14 +33,18 @@ export function ComplianceFields({ channel, references }: { channel: Channel; re
           among={lists}
           none={t("suppressionList")}
         />
-        <ReferenceField
-          at="/callableTimes"
-          label={t("callableTimes")}
-          hint={t("callableTimesHint")}
-          among={references["callable-times"]}
-          none={t("anyTime")}
-        />
+        {!anyHour && (
+          <ReferenceField
+            at="/callableTimes"
+            label={t("callableTimes")}
+            hint={t("callableTimesHint")}
+            among={references["callable-times"]}
+            none={t(channel === "email" ? "anyTime" : "daytime")}
+          />
+        )}
       </div>
+      {(anyHour || (!times && channel !== "email")) && <FlagField at="/anyHour" label={t("anyHour")} />}
+      <FlagField at="/allowsDuplicates" label={t("allowsDuplicates")} hint={t("allowsDuplicatesHint")} />
       <ReferenceField
         at="/consentPurpose"
         label={t("consentPurpose")}

@@ -13,7 +13,7 @@ import { Checkbox, Section } from "../../../../shared/ui";
 import { modes, type References } from "../documents";
 import { t as campaignText } from "../texts";
 import { AlternativeField, columnsHint, NumberField } from "./controls";
-import { fitted } from "./drafts";
+import { detectsMachines, fitted } from "./drafts";
 import { t } from "./texts";
 
 interface DialingProps {
@@ -189,7 +189,8 @@ function AbandonFields({ dialing: { mode } }: DialingProps) {
 function MachineFields({ dialing, list, references }: DialingProps) {
   const { readOnly } = useContext(FormContext);
   const change = useChange(dialing);
-  const { mode, detectsMachines, onMachine, message, flow } = dialing;
+  const { mode, onMachine, message, flow } = dialing;
+  const detects = detectsMachines(dialing);
   const actions = (["hangUp", "message", "flow", "agent"] as const).filter(
     (each) => each !== "agent" || mode !== "agentless",
   );
@@ -198,27 +199,27 @@ function MachineFields({ dialing, list, references }: DialingProps) {
       <Checkbox
         label={t("detectsMachines")}
         hint={t("detectsMachinesHint")}
-        checked={!!detectsMachines}
+        checked={detects}
         disabled={readOnly}
         onChange={(checked) => change({ detectsMachines: checked })}
       />
-      {detectsMachines && (
+      {detects && (
         <SelectField
           at="/dialing/onMachine"
           label={t("onMachine")}
           options={actions.map((each) => [each, t(`onMachine.${each}`)])}
-          onChange={(chosen) => change({ onMachine: chosen as typeof onMachine })}
+          onChange={(chosen) => change({ detectsMachines: true, onMachine: chosen as typeof onMachine })}
         />
       )}
-      {detectsMachines && mode !== "agentless" && onMachine !== "agent" && (
+      {detects && mode !== "agentless" && onMachine !== "agent" && (
         <NumberField
           at="/dialing/machineErrorPercent"
           label={t("machineError")}
           hint={t("machineErrorHint")}
           step={0.1}
-          optional
+          optional={onMachine !== "hangUp"}
         />
-      )}
+      )}{" "}
       {onMachine === "message" && (
         <TextField
           at="/dialing/machineMessage"

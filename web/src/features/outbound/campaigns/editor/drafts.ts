@@ -13,7 +13,6 @@ export const blankDialing: DialingSettings = {
   abandonPercent: 3,
   abandonSeconds: 2,
   minimumAgents: 7,
-  detectsMachines: true,
   onMachine: "hangUp",
   language: "en",
   retryMinutes: { noAnswer: 60, busy: 60, failed: 60, machine: 1440, abandoned: 4320 },
@@ -39,10 +38,14 @@ export function channelOf({ messaging }: Draft): Channel {
   return messaging.account.startsWith("mailboxes/") ? "email" : "sms";
 }
 
+/** Applies the server's default while the user has not chosen. */
+export const detectsMachines = ({ detectsMachines, mode, onMachine, machineErrorPercent }: DialingSettings) =>
+  detectsMachines ?? (mode === "agentless" || (onMachine ?? "hangUp") !== "hangUp" || machineErrorPercent != null);
+
 /** Removes the settings that the form hides, so that none of them has an effect or an error. */
 export function fitted(dialing: DialingSettings): DialingSettings {
   const isAgentless = dialing.mode === "agentless";
-  const detects = dialing.mode !== "preview" && dialing.detectsMachines;
+  const detects = dialing.mode !== "preview" && detectsMachines(dialing);
   const onMachine = !detects || (isAgentless && dialing.onMachine === "agent") ? "hangUp" : dialing.onMachine;
   const keep = <Value>(applies: boolean, value: Value) => (applies ? value : undefined);
   return {

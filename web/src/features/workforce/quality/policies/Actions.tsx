@@ -23,7 +23,7 @@ const initialValues: Record<ActionName, unknown> = {
   evaluation: { form: "", evaluators: [], count: 2 },
   calibration: { form: "", evaluators: [], count: 1 },
   scoring: { form: "", showsAgents: true },
-  survey: { form: "", account: "", linkDays: 14, quietDays: 0 },
+  survey: { form: "", account: "", linkDays: 14, quietDays: 7 },
   export: true,
   delete: true,
 };
@@ -151,7 +151,7 @@ function Survey({ references }: { references: References }) {
       </div>
       <div className="editing-row">
         <TextField at="/survey/linkDays" label={t("linkDays")} type="number" placeholder="14" />
-        <TextField at="/survey/quietDays" label={t("quietDays")} type="number" placeholder="0" />
+        <TextField at="/survey/quietDays" label={t("quietDays")} type="number" placeholder="7" />
         <TextField at="/order" label={t("order")} hint={t("orderHint")} type="number" placeholder="100" />
       </div>
       <FlagField at="/survey/onlyIfRequested" label={t("onlyIfRequested")} hint={t("onlyIfRequestedHint")} />
