@@ -101,7 +101,7 @@ class VoiceTraffic(Traffic):
         self._create("contact-lists", CAMPAIGN, columns=columns)
         # The campaign asks for more lines than its trunk has.
         dialing = {"mode": "agentless", "lines": 2 * CAMPAIGN_CHANNELS, "message": MESSAGE, "detectsMachines": False}
-        settings = {"list": CAMPAIGN, "alwaysRunning": True, "limits": {"perContact": 1}}
+        settings = {"list": CAMPAIGN, "alwaysRunning": True, "anyHour": True, "limits": {"perContact": 1}}
         self._create("campaigns", CAMPAIGN, dialing=dialing | {"callerId": OWN_NUMBER}, **settings)
         self.admin.call("POST", f"/campaigns/{CAMPAIGN}/start", {})
 

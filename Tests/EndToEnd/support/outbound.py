@@ -112,6 +112,9 @@ class Outbound:
         return self.create("campaign-rule-sets", "Rules", rules=documents)
 
     def campaign(self, contact_list, name, **fields):
+        """Without callable times it runs at any hour, as tests do. `anyHour=None` gives it the product's default."""
+        fields = ({} if "callableTimes" in fields else {"anyHour": True}) | fields
+        fields = {field: value for field, value in fields.items() if value is not None}
         self._campaigns.append(Campaign(self.admin, self.create("campaigns", name, list=contact_list, **fields)))
         return self._campaigns[-1]
 

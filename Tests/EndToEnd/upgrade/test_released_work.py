@@ -111,3 +111,12 @@ def test_the_installation_gives_its_answers_three_years_later(release):
     with opened(release, days_later=3 * 365) as stack:
         until_equal(stack.changed_answers, [])
         refused(stack.admin.request("GET", stack.state["erased"]), 404)
+
+
+def test_stored_campaigns_and_surveys_lose_their_unsafe_defaults(release):
+    with opened(release) as stack:
+        dialing = [one["dialing"] for one in stack.admin.get("/campaigns")["items"] if "dialing" in one]
+        surveys = [one["survey"] for one in stack.admin.get("/quality-policies")["items"] if "survey" in one]
+
+    assert {(one["mode"], one["detectsMachines"]) for one in dialing} == {("preview", False), ("predictive", False)}
+    assert {one["quietDays"] for one in surveys} == {7}

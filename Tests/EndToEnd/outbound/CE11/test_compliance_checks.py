@@ -16,8 +16,8 @@ pytestmark = pytest.mark.voice
 def test_CE11_check_2_a_number_on_either_list_is_blocked(dialer, outbound, centre):
     first, second, free = dialer.numbers(3)
     lists = [outbound.do_not_contact("Internal", first), outbound.do_not_contact("National", second)]
-    outbound.do_not_contact("Not attached", free)
-    campaign = dialer.campaign([first, second, free], doNotContactLists=lists)
+    ignored = [outbound.do_not_contact("Ignored", free)]
+    campaign = dialer.campaign([first, second, free], doNotContactLists=lists, ignoredDoNotContactLists=ignored)
 
     status = campaign.start().wait_complete()
 

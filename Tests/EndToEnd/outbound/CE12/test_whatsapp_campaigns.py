@@ -81,6 +81,7 @@ def test_CE12_check_15_a_campaign_sends_an_approved_template_and_a_tap_reaches_a
     field("Template").select_option("offer (de)")
     expect(page.get_by_role("figure", name="Preview")).to_contain_text("Hallo Ann, Sie sparen 20 %.")
     field("Opt-outs go on").select_option(complaints)
+    page.get_by_role("checkbox", name="Contact people at any hour").check()
     assert_accessible(page)
     page.get_by_role("button", name="Create", exact=True).click()
     page.get_by_role("switch").click()

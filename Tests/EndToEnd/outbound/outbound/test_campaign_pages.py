@@ -121,6 +121,7 @@ def test_the_editor_shows_the_fields_of_the_mode_and_errors_at_them(centre, peop
     field(page, "Name").fill(centre.id("Notices"))
     field(page, "Contact list").select_option(contacts)
     field(page, "Caller ID").fill("0401234567")
+    page.get_by_role("checkbox", name="Detect answering machines").check()
     field(page, "When a machine answers").select_option("agent")
     expect(field(page, "Abandon cap (%)")).to_have_count(0)
     field(page, "Dialing mode").select_option("predictive")

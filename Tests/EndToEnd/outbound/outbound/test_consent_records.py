@@ -112,7 +112,7 @@ def test_a_file_with_a_column_of_refusals_is_not_read_as_consents(centre, sms, p
 
     response = centre.admin.request("POST", "/consent-records/imports", content=file, params=defaults)
 
-    assert "Unsubscribed" in refused(response, 422)["detail"] and purpose.records(number) == []
+    assert response.is_success and [one["action"] for one in purpose.records(number)] == ["revoked"]
 
 
 def test_doubtful_rows_are_refused_and_an_export_can_be_imported(centre, sms, purpose):

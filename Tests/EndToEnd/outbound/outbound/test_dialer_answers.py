@@ -1,22 +1,27 @@
 """Answered calls of a campaign with agents: machines, and people who get no agent."""
 
+from datetime import datetime
+
 import pytest
 from playwright.sync_api import expect
 
 from support.action_flow import open_alerts
 from support.dialer import GREETING, OPT_OUT_OFFER
+from support.feed import sql
+from support.report_api import figures
 from support.telephony.carrier import RING
 from support.telephony.tones import Tone
 from support.waiting import until, until_equal
 
 pytestmark = pytest.mark.voice
+DETECTING = {"detectsMachines": True, "machineErrorPercent": 2}
 
 
 def test_a_machine_is_hung_up_on_and_a_person_gets_the_agent(dialer):
     ann = dialer.agent("Ann")
     dialer.carrier.tone = None
     machine, person = dialer.numbers(2, RING)
-    campaign = dialer.campaign([machine, person], "progressive", {"detectsMachines": True}).start()
+    campaign = dialer.campaign([machine, person], "progressive", DETECTING).start()
 
     mailbox = dialer.answer_with(machine, GREETING)
     mailbox.wait_ended()
@@ -25,6 +30,45 @@ def test_a_machine_is_hung_up_on_and_a_person_gets_the_agent(dialer):
     campaign.wait_complete()
     assert not mailbox.heard_audio()
     assert [(one["result"], one.get("agent")) for one in campaign.attempts()] == [("machine", None), ("live", ann.id)]
+
+
+def test_by_default_a_long_greeting_gets_the_agent(dialer):
+    ann = dialer.agent("Ann")
+    dialer.carrier.tone = None
+    [number] = dialer.numbers(1, RING)
+    campaign = dialer.campaign([number], "progressive", {"detectsMachines": None}).start()
+
+    dialer.answer_with(number, GREETING)
+
+    [attempt] = until(lambda: [one for one in campaign.attempts() if one.get("result")], "a result")
+    assert (attempt["result"], attempt.get("agent")) == ("live", ann.id)
+
+
+def test_a_person_who_hangs_up_during_the_detection_is_abandoned(dialer):
+    dialer.agent("Ann")
+    dialer.carrier.tone = None
+    [number] = dialer.numbers(1, 200)
+    campaign = dialer.campaign([number], "progressive", DETECTING).start()
+
+    dialer.call_to(number).wait_connected().hang_up()
+
+    assert campaign.wait_complete()["today"]["results"] == {"abandoned": 1}
+
+
+@pytest.mark.parametrize(("greeting", "silence"), [("Hello?", 0.7), (None, 2)])
+def test_the_wait_for_an_agent_starts_when_the_line_falls_silent(stack, dialer, centre, greeting, silence):
+    dialer.agent("Ann")
+    dialer.carrier.tone = None
+    [number] = dialer.numbers(1, RING)
+    campaign = dialer.campaign([number], "progressive", DETECTING).start()
+
+    dialer.talk(dialer.answer_with(number, greeting) if greeting else dialer.call_to(number).answer())
+
+    campaign.wait_complete()
+    [attempt] = campaign.attempts()
+    [start] = sql(stack, f"SELECT extract(epoch FROM waiting_at) FROM campaign_attempts WHERE id = '{attempt['id']}'")
+    queued = datetime.fromisoformat(centre.conversation(attempt["conversation"])["createdAt"])
+    assert queued.timestamp() - float(start) >= silence - 0.01
 
 
 def test_the_estimate_of_people_among_machines_counts_as_abandoned(dialer, centre, people):
@@ -37,6 +81,7 @@ def test_the_estimate_of_people_among_machines_counts_as_abandoned(dialer, centr
 
     today = campaign.wait_complete()["today"]
     assert (today["abandoned"], today["takenForMachines"]) == (0, 1)
+    until_equal(lambda: figures(centre.admin, "campaignCalls", "abandons", groupBy=["campaign"]).get(campaign.id), 1)
     page = people.signed_in(centre.user("Ada", ["admin"]), f"/outbound/campaigns/{campaign.id}")
     expect(page.get_by_role("figure", name="Abandon rate")).to_contain_text("100")
 

@@ -83,16 +83,6 @@ def test_the_preview_counts_the_parts_that_are_sent(centre, sms, text, parts):
     assert preview["parts"] == attempt["parts"] == len(sms.parts()) == parts
 
 
-def test_a_do_not_contact_list_applies_only_when_it_is_named(outbound, sms):
-    number = sms.new_customer()
-    blocked = outbound.do_not_contact("Marketing", number)
-
-    Notification(sms, number, text="Sale", doNotContactLists=[blocked]).expect("doNotContact")
-    Notification(sms, number, text="Your code").expect_accepted()
-
-    assert sms.texts(number) == ["Your code"]
-
-
 def test_a_bad_request_names_its_field_and_sends_nothing(centre, other_centre, outbound, sms, mail):
     number, address = sms.new_customer(), mail.new_customer()
     template = outbound.create("notification-templates", "Greeting", text="Hello {{name}}")

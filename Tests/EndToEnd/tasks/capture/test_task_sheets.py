@@ -30,6 +30,15 @@ def test_placeholders_are_no_tags_customers_or_numbers(capture, work):
     assert item["attributes"] == {"level": "None"} and "n/a" not in json.dumps(item)
 
 
+def test_a_row_that_is_marked_as_deleted_becomes_no_task(capture, work):
+    capture.save()
+
+    report = imported(work.source, f"{capture.path}/batch", "name,Deleted\nA,no\nB,yes\n", waitSeconds=50)
+
+    assert_refused(report, {3: "marks the row as inactive"})
+    assert [item["name"] for item in work.listed()] == ["A"]
+
+
 def test_json_text_is_stored_as_it_is_sent(capture):
     capture.save()
     assert capture.item(account="1.5E+10", level="#N/A")["attributes"] == {"account": "1.5E+10", "level": "#N/A"}

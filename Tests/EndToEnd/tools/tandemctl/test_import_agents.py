@@ -175,3 +175,10 @@ def test_a_chosen_sheet_without_a_header_keeps_the_zeros_of_its_ids(ctl):
     ctl(*IMPORT, "staff.xlsx", "--sheet", "New staff", "--header-line", "0", *columns)
 
     assert ctl.get("agents", "007")["name"] == "Jana Bond"
+
+
+def test_a_suspended_person_becomes_no_agent(ctl, stack):
+    result = ctl.run(*IMPORT, "-", stdin="id,name,Suspended\nida,Ida Moe,false\njon,Jon Lie,true\n")
+
+    assert "marks the row as inactive" in result.stdout + result.stderr
+    assert [stack.admin.request("GET", f"/agents/{id}").status_code for id in ("ida", "jon")] == [200, 404]

@@ -94,7 +94,7 @@ def test_an_invitation_goes_by_sms_with_a_template(centre, quality, sms):
 
 
 def test_customers_who_are_unknown_recently_invited_or_opted_out_get_no_invitation(centre, quality, mail):
-    quality.policy(survey=survey_action(quality, mail, quietDays=7))
+    quality.policy(survey=survey_action(quality, mail))
     regular, opted_out, last = (mail.new_customer() for _ in range(3))
     centre.admin.post("/consents", {"channel": "email", "address": opted_out, "state": "optedOut"})
 
