@@ -52,9 +52,6 @@ package struct FileType: Sendable {
         FileType(contentType: "image/tiff", extensions: ["tif", "tiff"]) {
             $0.starts(with: "II*\0".utf8) || $0.starts(with: "MM\0*".utf8)
         },
-        FileType(contentType: "image/bmp", extensions: ["bmp"]) {
-            $0.starts(with: "BM".utf8) && $0.dropFirst(6).starts(with: [0, 0, 0, 0])
-        },
     ]
     private static let audio = [
         FileType(contentType: "audio/mpeg", extensions: ["mp3"]) { $0.starts(with: "ID3".utf8) || $0.first == 0xFF },
