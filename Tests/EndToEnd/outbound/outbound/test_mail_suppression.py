@@ -49,7 +49,7 @@ def test_one_post_unsubscribes_and_a_get_does_not(centre, outbound, mail, encodi
 
 
 def test_a_person_unsubscribes_on_the_page_and_goes_on_the_campaigns_own_list(centre, outbound, mail, people):
-    address, own = mail.new_customer(), outbound.do_not_contact("Newsletter")
+    address, own = mail.new_customer(), outbound.do_not_contact("Newsletter", campaignsOnly=True)
     newsletter(outbound, mail, address, "First", optOutList=own)
     page = people.anonymous()
 

@@ -109,7 +109,9 @@ def test_customers_who_are_unknown_recently_invited_or_opted_out_get_no_invitati
 
 def test_a_reopened_conversation_has_one_invitation_until_its_customer_returns(centre, quality, mail):
     eve = quality.evaluator()
-    quality.policy(survey=survey_action(quality, mail), evaluation={"form": quality.form(), "evaluators": [eve.id]})
+    quality.policy(
+        survey=survey_action(quality, mail, quietDays=0), evaluation={"form": quality.form(), "evaluators": [eve.id]}
+    )
     thread = {"mediaType": "message", "threadKey": "zoe", "customer": {"email": mail.new_customer()}}
     conversation, ann = quality.play("Hello", **thread), quality.agent
     path = f"/conversations/{conversation}"
