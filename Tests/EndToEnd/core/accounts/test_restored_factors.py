@@ -1,4 +1,4 @@
-"""A restored backup has the second factors of its time, as it has the passwords, and no sessions."""
+"""A restored backup keeps the second factors, and has no sessions."""
 
 from support.api import refused
 from support.backups import back_up, roll_back
