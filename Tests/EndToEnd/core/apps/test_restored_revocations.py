@@ -2,18 +2,22 @@
 
 import pytest
 
-from support.accounts import ApiClient
+from support.accounts import ApiClient, Directory
 from support.api import Api, refused
-from support.backups import back_up, restore, run_backup
+from support.backups import back_up, restore, roll_back, run_backup
 from support.centre import Centre
 from support.consent_records import Purpose
 from support.customers import new_number
 from support.documents import Workspace
+from support.feed import sql
 from support.instance import Instance
+from support.nodes import Nodes
 from support.outbound import Outbound
 from support.postgres import Postgres
+from support.receiver import Receiver, new_secret
 from support.second_factors import STEP, App, after_password
 from support.stack import Stack
+from support.tokens import sign_token
 from support.users import PASSWORD, User
 from support.waiting import until, until_equal
 
@@ -158,3 +162,43 @@ def test_a_failover_that_loses_writes_repeats_the_revocations_before_the_first_s
                 decisions.assert_revoked(centre)
                 refused(stolen.request("GET", "/session"), 401)
                 until_equal(lambda: standby.execute("SELECT cause FROM database_rollbacks"), "lostWrites")
+
+
+def test_a_restore_keeps_a_replaced_secret_a_deleted_webhook_and_a_left_group(tmp_path):
+    with Stack() as stack, Centre(stack, ORIGIN) as centre, Receiver(centre) as receiver:
+        admin, directory, sue = centre.admin, Directory(centre), centre.user("Sue", ["agent"])
+        centre.create("group-mappings", "Leads", roles=["supervisor"])
+        group = directory.group("Leads", directory.user(sue.username))
+        assert "supervisor" in sue.api.get("/session")["roles"]
+        webhook = receiver.subscribe()
+        account = {"url": receiver.url, "routing": {"queue": centre.queue()}}
+        bridge = centre.create("open-messaging-accounts", "Bridge", secret=new_secret(), **account)
+        back_up(stack, tmp_path)
+        directory.patch(f"/Groups/{group}", {"op": "remove", "path": "members"})
+        admin.delete(webhook)
+        centre.create("open-messaging-accounts", "Bridge", secret=new_secret(), **account)
+        secrets = f"SELECT secrets FROM configuration WHERE id = '{bridge}'"
+        replaced = sql(stack, secrets)
+
+        roll_back(stack, tmp_path)
+
+        assert sue.sign_in().get("/session")["roles"] == ["agent"]
+        assert not directory.send("GET", f"/Groups/{group}").get("members")
+        refused(admin.request("GET", webhook), 404)
+        assert sql(stack, secrets) == replaced
+
+
+def test_a_node_stores_revocations_beside_its_backups_until_the_key_file_has_them():
+    nodes = Nodes(1, 2)
+    nodes.records_redactions = True
+    with nodes:
+        (folder := nodes.backups("n1")).mkdir()
+        apps = Api(nodes.apis["n1"].url, sign_token(nodes.directory, "apps:revocations", ["integration"], ["*"]))
+        refused(nodes.apis["n1"].request("POST", "/cluster/revocations", {"sealed": "forged"}), 403)
+        apps.post("/cluster/revocations", {"sealed": "first"})
+        [note] = (folder / "redactions").iterdir()
+
+        nodes.backup("create", folder)
+
+        assert not note.exists() and '{"revocations":"first"}' in (folder / "keys.jsonl").read_text()
+        assert [item["sealed"] for item in apps.get("/cluster/revocations")["items"]] == ["first"]
