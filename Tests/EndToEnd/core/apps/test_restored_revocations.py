@@ -74,7 +74,7 @@ class Decisions:
         for name in ("Disabled", "Deleted", "Renewed"):
             refused(sign_in(url, users[name]), 401, "wrong-credentials")
         renewed = User(url, users["Renewed"].id, "Renewed", password=NEW_PASSWORD)
-        refused(renewed.api.request("GET", self.workspace.path), 404)
+        refused(renewed.api.request("GET", f"{self.workspace.path}/documents"), 404)
         assert sign_in(url, users["Returned"]).is_success
         assert admin.get(f"/users/{users['Demoted'].id}")["roles"] == ["reporting"]
         browser = after_password(users["Enrolled"], url)

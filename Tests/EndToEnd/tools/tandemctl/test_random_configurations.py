@@ -1,4 +1,7 @@
-"""Whatever was accepted can be restored, exported and applied. CONFIGURATION_SEEDS=0-99 tries more configurations."""
+"""Whatever was accepted can be restored and exported, and applied unless a change has broken a reference.
+
+CONFIGURATION_SEEDS=0-99 tries more configurations, and CONFIGURATION_CHANGES=1000 larger ones.
+"""
 
 import copy
 import json
@@ -16,7 +19,7 @@ from support.stack import Stack
 from support.tandemctl import Tandemctl
 
 FIRST_SEED, LAST_SEED = map(int, os.environ.get("CONFIGURATION_SEEDS", "0-0").split("-"))
-CHANGES = 150
+CHANGES = int(os.environ.get("CONFIGURATION_CHANGES", "80"))
 
 
 def texts(value):
@@ -34,11 +37,17 @@ class Administrator:
     def __init__(self, ctl, api, seed):
         self.api, self.random, self.accepted = api, random.Random(seed), []
         self.secrets = yaml.safe_load((ctl.folder / "secrets.yaml").read_text())
-        self.documents = {}
+        self.documents, self.may_break = {}, False
         for plane in ("configuration", "app-configuration"):
             for kind in api.get(f"/{plane}/catalogue")["items"]:
                 items = api.get(f"/{plane}/documents", kind=kind["id"], limit=500)["items"]
                 self.documents[kind["id"]] = {item.pop("id"): item for item in items}
+
+    def make_changes(self, may_break):
+        self.may_break, self.accepted = may_break, []
+        for _ in range(CHANGES):
+            self.change()
+        assert len(self.accepted) > CHANGES / 3
 
     def change(self):
         kind = self.random.choice([kind for kind, items in self.documents.items() if items])
@@ -86,9 +95,19 @@ class Administrator:
         if kind not in ("organization", "utilization", "members"):
             self.save(kind, id, None)
 
+    def send(self, entry, dry_run=False):
+        batch = {"entries": [entry], "replace": True, "dryRun": dry_run}
+        headers = {"Tandem-References": "strict"} if dry_run else {}
+        return self.api.request("POST", "/app-configuration/apply", batch, headers=headers)
+
+    def is_harmless(self, entry):
+        """Whether the screens would neither refuse the change nor warn that something still uses its document."""
+        response = self.send(entry, dry_run=True)
+        return response.status_code != 409 and " still " not in response.raise_for_status().text
+
     def save(self, kind, id, document):
         entry = {"kind": kind, "id": id} | ({"document": document} if document else {"delete": True})
-        if not self.api.post("/app-configuration/apply", {"entries": [entry], "replace": True})["applied"]:
+        if not (self.may_break or self.is_harmless(entry)) or not self.send(entry).raise_for_status().json()["applied"]:
             return False
         self.accepted.append(entry)
         if document:
@@ -107,20 +126,20 @@ def test_a_random_configuration_is_restored_exported_and_applied(seed, tmp_path)
         ctl("apply", "-f", "inputs/base.yaml")
         apply_every_kind(ctl)
         administrator = Administrator(ctl, source.admin, seed)
-        for _ in range(CHANGES):
-            administrator.change()
-        assert len(administrator.accepted) > CHANGES / 3
-        export = json.loads(ctl("export", "-o", "json"))
+        administrator.make_changes(may_break=False)
+        sound = json.loads(ctl("export", "-o", "json"))
+        administrator.make_changes(may_break=True)
+        broken = ctl("export", "-o", "json")
         back_up(source, tmp_path)
-    kept = {kind: {item["id"] for item in export[kind]} for kind in administrator.secrets}
+    kept = {kind: {item["id"] for item in sound[kind]} for kind in administrator.secrets}
     secrets = {kind: [item for item in administrator.secrets[kind] if item["id"] in ids] for kind, ids in kept.items()}
     (tmp_path / "secrets.yaml").write_text(json.dumps(secrets))
 
     with Stack() as target:
         ctl = Tandemctl(tmp_path, target.url, target.token("admin"))
         restore(target, tmp_path)
-        assert json.loads(ctl("export", "-o", "json")) == export
+        assert ctl("export", "-o", "json") == broken
 
         ctl.apply(empty, "--prune", "--replace")
-        ctl.apply(json.dumps(export), "--secrets", "secrets.yaml", "--replace")
-        assert json.loads(ctl("export", "-o", "json")) == export
+        ctl.apply(json.dumps(sound), "--secrets", "secrets.yaml", "--replace")
+        assert json.loads(ctl("export", "-o", "json")) == sound
