@@ -25,11 +25,12 @@ struct RestoredUsers {
         let rows = try await transaction.query("SELECT key, state FROM (\(sql: lost)) AS lost JOIN users ON id = key")
         guard !rows.isEmpty else { return [] }
         try await transaction.lock("users")
+        let hadAdministrator = try await users.hasAdministrator(in: transaction)
         var findings: [RepairFinding] = []
         for row in rows {
             if let finding = try await reapply(row.optional("state"), to: row.get("key")) { findings.append(finding) }
         }
-        guard !findings.isEmpty, try await !users.hasAdministrator(in: transaction) else { return findings }
+        guard hadAdministrator, try await !users.hasAdministrator(in: transaction) else { return findings }
         let advice = "No administrator is left. Restart tandem-apps, which then logs a link that creates one."
         return findings + [RepairFinding(.needsAttention, advice)]
     }

@@ -102,6 +102,11 @@ class Administrator:
 
     def is_harmless(self, entry):
         """Whether the screens would neither refuse the change nor warn that something still uses its document."""
+        if entry["kind"] == "management-units" and "document" in entry:
+            # Nothing warns that a work plan still lists an agent who leaves its unit.
+            stored = self.documents["management-units"].get(entry["id"], {})
+            if set(stored.get("agents", [])) - set(entry["document"].get("agents", [])):
+                return False
         response = self.send(entry, dry_run=True)
         return response.status_code != 409 and " still " not in response.raise_for_status().text
 
