@@ -4,7 +4,7 @@ import TextAnalysis
 /// The format of an article's terms in `knowledge_entries`.
 ///
 /// There is a line for the title, one for each phrasing, and a last one: `passage | passage # headings # series of
-/// codes #`. Earlier releases wrote fewer parts, and read the marks as terms that no query has.
+/// codes # marks of words such as T-shirt`. Earlier releases wrote fewer parts, and read the marks as terms that no query has.
 enum EntryTerms {
     static let isOutdated: SQL = "terms NOT LIKE '%#%#%#%'"
     /// Follows the language of an internal article. The previous release, which knows no audience, then skips the entry.
@@ -19,12 +19,17 @@ enum EntryTerms {
             return $0.names + passages.texts + [passages.headings]
         }
         var terms = try await Stemmer(language).terms(of: Array(texts.joined()), in: database)[...]
-        return zip(articles, texts).map { article, own in
+        let marks = try await Stemmer(language).letteredWords(of: texts.map { $0.joined(separator: " ") }, in: database)
+        return articles.indices.map { index in
+            let article = articles[index]
+            let own = texts[index]
             let lists = terms.prefix(own.count).map { $0.joined(separator: " ") }
             terms = terms.dropFirst(own.count)
             let body = lists.dropFirst(article.names.count).dropLast().joined(separator: " | ")
             let series = Set(lists.flatMap { $0.split(separator: " ") }.compactMap { Code.series(of: String($0)) })
-            let last = [body, lists.last ?? "", series.sorted().joined(separator: " "), ""].joined(separator: " # ")
+            let lettered = Set(marks[index]).sorted().joined(separator: " ")
+            let last = [body, lists.last ?? "", series.sorted().joined(separator: " "), lettered].joined(
+                separator: " # ")
             return (lists.prefix(article.names.count) + [last]).joined(separator: "\n")
         }
     }

@@ -53,7 +53,13 @@ extension Stemmer {
         }
         var unknown: [(word: String, stems: [String])] = []
         for (word, stems) in zip(words, all) where !settled.contains(word) {
-            if isKnown(stems) { terms.formUnion(stems) } else { unknown.append((word, stems)) }
+            if isKnown(stems) {
+                terms.formUnion(stems)
+            } else if isKnown(stems.map(Self.letteredMark)) {
+                terms.formUnion(stems.map { String($0.dropFirst()) })
+            } else {
+                unknown.append((word, stems))
+            }
         }
         let corrected = try await corrections(of: unknown, for: index, in: database)
         missingCodes += corrected.missingCodes

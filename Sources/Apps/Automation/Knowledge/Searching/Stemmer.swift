@@ -36,20 +36,34 @@ package struct Stemmer {
     func terms(of texts: [String], in database: some SQLExecutor) async throws -> [[String]] {
         let lists = texts.map { text in
             let words = words(of: text)
-            return (words + words.flatMap(Code.parts) + compounds(in: text)).joined(separator: " ")
+            return (words + words.flatMap(Code.parts) + hyphenatedCodes(in: text)).joined(separator: " ")
         }
         return zip(try await stems(of: lists, in: database), texts).map { $0 + UnspacedText($1).terms }
     }
 
-    /// Returns without their hyphens the compounds that their parts would not find: codes such as E-1042, and words
-    /// such as T-shirt, whose first letter alone is filler.
-    private func compounds(in text: String) -> [String] {
-        text.split(whereSeparator: \.isWhitespace).filter { $0.contains(where: Code.isHyphen) }.compactMap { compound in
-            let parts = allWords(of: String(compound))
-            guard (2...Code.partLimit).contains(parts.count) else { return nil }
-            if Code.isCode(parts.joined()) { return parts.joined() }
-            return parts[0].count == 1 && isFiller(parts[0]) ? parts[0] + parts[1] : nil
+    /// Returns the codes such as E-1042 without their hyphens.
+    private func hyphenatedCodes(in text: String) -> [String] {
+        guard text.utf8.contains(where: { (0x30...0x39).contains($0) }) else { return [] }
+        return compounds(in: text).map { $0.joined() }.filter(Code.isCode)
+    }
+
+    /// Returns a mark for each word of each text that is like T-shirt: its first letter is filler, and so no term.
+    func letteredWords(of texts: [String], in database: some SQLExecutor) async throws -> [[String]] {
+        let lists = texts.map { text in
+            compounds(in: text).filter { $0[0].count == 1 && isFiller($0[0]) }.map { $0[0] + $0[1] }
+                .joined(separator: " ")
         }
+        guard lists.contains(where: { !$0.isEmpty }) else { return lists.map { _ in [] } }
+        return try await stems(of: lists, in: database).map { $0.map(Self.letteredMark) }
+    }
+
+    /// No word has this term.
+    static func letteredMark(of stem: String) -> String { "*" + stem }
+
+    /// Returns the parts of each word with hyphens.
+    private func compounds(in text: String) -> [[String]] {
+        text.split(whereSeparator: \.isWhitespace).filter { $0.contains(where: Code.isHyphen) }
+            .map { allWords(of: String($0)) }.filter { (2...Code.partLimit).contains($0.count) }
     }
 
     /// Returns the words of a text that can become terms.
