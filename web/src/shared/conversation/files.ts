@@ -17,3 +17,8 @@ export function storedFileAddress(conversation: string, reference: string): stri
 export function isImage(contentType: string): boolean {
   return /^image\/(png|jpeg|gif|webp)$/.test(contentType);
 }
+
+/** Returns the address of a JPEG that the server makes of a picture which browsers cannot show, or else nothing. */
+export function pictureCopyAddress(address: string, contentType: string): string | undefined {
+  return contentType.startsWith("image/") && !isImage(contentType) ? `${address}.2048.jpg` : undefined;
+}

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import type { Attachment } from "../../api/generated";
 import { safeUrl } from "../../text/links";
-import { isImage, storedFileAddress } from "../files";
+import { isImage, pictureCopyAddress, storedFileAddress } from "../files";
 import { RedactedFile } from "../redaction/RedactButton";
 import { FileContent } from "./FileContent";
 import { ImageContent } from "./ImageContent";
@@ -31,8 +31,10 @@ export function StoredFile({ name, contentType, address }: { name: string; conte
       </div>
     );
   }
+  const copy = pictureCopyAddress(address, contentType);
   return (
     <>
+      {copy && !isBroken && <ImageContent name={name} address={copy} isCopy onError={() => setBroken(true)} />}
       {/^(audio|video)\//.test(contentType) && !isBroken && (
         <MediaContent
           name={name}

@@ -45,9 +45,14 @@ export class Attachments {
     const download = button("file", () => void save(), ...label);
     download.setAttribute("aria-label", t("Download {name}", { name }));
     const view = element("div", { class: "attachment" }, download, error);
-    if (isImage) {
-      // If the image cannot be loaded or shown, the download button stays.
-      this.loaders.set(view, () => void this.showImage(load(), name, download).catch(() => undefined));
+    if (contentType.startsWith("image/")) {
+      // Of another format the server makes a JPEG, and the button stays for the original. So it does after a failure.
+      const show = async (): Promise<void> => {
+        const image = await this.image(isImage ? load() : this.url(`${file}.2048.jpg`, "image/jpeg"), name);
+        if (isImage) download.replaceWith(image);
+        else download.before(image);
+      };
+      this.loaders.set(view, () => void show().catch(() => undefined));
       this.observer.observe(view);
     }
     return view;
@@ -58,10 +63,12 @@ export class Attachments {
     for (const url of this.urls.values()) url.then(URL.revokeObjectURL, () => undefined);
   }
 
-  private async showImage(url: Promise<string>, name: string, placeholder: HTMLElement): Promise<void> {
+  /** Returns a link with the image, once the browser has read that. */
+  private async image(url: Promise<string>, name: string): Promise<HTMLElement> {
     const src = await url;
     const image = element("img", { src, alt: name });
-    image.onload = () => placeholder.replaceWith(element("a", { class: "image", href: src, target: "_blank" }, image));
+    await image.decode();
+    return element("a", { class: "image", href: src, target: "_blank" }, image);
   }
 
   private url(file: string, type: string): Promise<string> {

@@ -9,6 +9,11 @@ const contentTypes = {
   jpeg: "image/jpeg",
   gif: "image/gif",
   webp: "image/webp",
+  heic: "image/heic",
+  heif: "image/heic",
+  avif: "image/avif",
+  tif: "image/tiff",
+  tiff: "image/tiff",
   mp4: "video/mp4",
   mov: "video/quicktime",
   webm: "video/webm",
@@ -23,8 +28,17 @@ const megabyte = 2 ** 20;
 export type FileLimits = Pick<ContentLimits, "fileTypes" | "fileBytes" | "fileCount">;
 const usual: FileLimits = { fileTypes: ["*/*"], fileBytes: 10 * megabyte, fileCount: 5 };
 
-export function allowsFileType({ fileTypes }: FileLimits, contentType: string): boolean {
+function takes({ fileTypes }: FileLimits, contentType: string): boolean {
   return [contentType, `${contentType.split("/")[0]}/*`, "*/*"].some((pattern) => fileTypes.includes(pattern));
+}
+
+/** The server sends a picture as a JPEG if the channel does not take its format or its size. */
+function isConvertible(limits: FileLimits, contentType: string): boolean {
+  return contentType.startsWith("image/") && takes(limits, "image/jpeg");
+}
+
+export function allowsFileType(limits: FileLimits, contentType: string): boolean {
+  return takes(limits, contentType) || isConvertible(limits, contentType);
 }
 
 /** Returns the extensions that both the server and the channel accept. */
@@ -41,9 +55,8 @@ export function fileRefusal(
   const extensions = fileExtensions(limits);
   if (extensions.length === 0) return t("noFiles", { name });
   if (attached >= limits.fileCount) return t("tooManyFiles", { count: limits.fileCount });
-  if (!extensions.some((extension) => name.toLowerCase().endsWith(`.${extension}`))) {
-    return t("fileType", { name, types: extensions.join(", ") });
-  }
-  const bytes = Math.min(limits.fileBytes, usual.fileBytes);
+  const type = Object.entries(contentTypes).find(([extension]) => name.toLowerCase().endsWith(`.${extension}`))?.[1];
+  if (!type || !allowsFileType(limits, type)) return t("fileType", { name, types: extensions.join(", ") });
+  const bytes = isConvertible(limits, type) ? usual.fileBytes : Math.min(limits.fileBytes, usual.fileBytes);
   return size > bytes ? t("fileTooLarge", { name, limit: Math.floor((10 * bytes) / megabyte) / 10 }) : undefined;
 }
