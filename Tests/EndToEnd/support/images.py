@@ -1,7 +1,10 @@
 """Small, valid images."""
 
 import struct
+import subprocess
+import tempfile
 import zlib
+from pathlib import Path
 
 
 def png(shade, size=8):
@@ -13,3 +16,20 @@ def png(shade, size=8):
     header = b"IHDR" + struct.pack(">IIBBBBB", size, size, 8, 0, 0, 0, 0)
     pixels = b"IDAT" + zlib.compress(bytes([0] + [shade] * size) * size)
     return b"\x89PNG\r\n\x1a\n" + chunk(header) + chunk(pixels) + chunk(b"IEND")
+
+
+def picture(ending, width=64, height=48):
+    """Returns a picture of noise, which compresses badly, in the format of a file name's ending."""
+    with tempfile.TemporaryDirectory() as folder:
+        file = Path(folder, f"picture.{ending}")
+        subprocess.run(["vips", "gaussnoise", file, str(width), str(height)], check=True, capture_output=True)
+        return file.read_bytes()
+
+
+def jpeg_size(content):
+    """Returns the width and the height of a baseline JPEG."""
+    assert content.startswith(b"\xff\xd8\xff"), content[:20]
+    position = 2
+    while content[position + 1] != 0xC0:
+        position += 2 + int.from_bytes(content[position + 2 : position + 4])
+    return struct.unpack_from(">HH", content, position + 5)[::-1]

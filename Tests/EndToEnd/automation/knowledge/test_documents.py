@@ -1,6 +1,7 @@
 """Imports of PDF and Word files. LibreOffice wrote those in `documents`, and Chromium prints others."""
 
 import io
+import string
 import zipfile
 
 import pytest
@@ -128,6 +129,55 @@ def test_a_narrow_table_keeps_its_cells(centre, base, load, printed):
 
     lines = [f"| {' | '.join(row)} |" for row in [rows[0], ["---"] * 3, *rows[1:]]]
     assert articles(centre, base)["Lights"].split("\n") == ["Look at the front.", "", *lines, "", "Done."]
+
+
+def test_merged_cells_are_read_by_the_ruled_lines(centre, base, load, printed):
+    rows = [
+        "<td><td>Norway<td>Ireland<td>Portugal<td>Malta",
+        "<td>Carrier<td>Posten<td colspan=3 align=center>Parcel Union",
+        "<td>Depot<td>Oslo<td>Cork<td>Porto<td>Valletta",
+        "<td>Price<td>NOK 90<td colspan=2 align=center>EUR 9<td>On request",
+    ]
+    table = (
+        f'<table border=1 cellpadding=6 width=100% style="border-collapse: collapse"><tr>{"<tr>".join(rows)}</table>'
+    )
+    report = load("zones.pdf", printed(f"<h1>Zones</h1>{table}<p>Done.</p>")).json()["report"]
+
+    assert articles(centre, base)["Zones"].split("\n") == [
+        "|  | Norway | Ireland | Portugal | Malta |",
+        "| --- | --- | --- | --- | --- |",
+        "| Carrier | Posten | Parcel Union | Parcel Union | Parcel Union |",
+        "| Depot | Oslo | Cork | Porto | Valletta |",
+        "| Price | NOK 90 | EUR 9 | EUR 9 | On request |",
+        "",
+        "Done.",
+    ]
+    assert report["warnings"] == []
+
+
+def test_a_table_whose_columns_are_doubtful_is_named(load, printed):
+    rows = [
+        "<td><td>Norway<td>Ireland<td>Malta",
+        "<td>Carrier<td>Posten<td colspan=2>The parcel union of the islands",
+        "<td>Depot<td>Oslo<td>Cork<td>Valletta",
+    ]
+    html = f"<h1>Zones</h1><table cellpadding=6 width=70%><tr>{'<tr>'.join(rows)}</table>"
+
+    [warning] = load("zones.pdf", printed(html)).json()["report"]["warnings"]
+    assert warning["message"] == "Columns may have been joined. Check the tables that start with “Norway” on page 1."
+
+
+def test_a_small_word_file_that_needs_too_much_memory_is_refused(centre, base, load):
+    note = "<a " + " ".join(f'{name}=""' for name in string.ascii_letters[:33]) + "/>"
+    relationship = '<Relationship Id="1" Type="a/footnotes" Target="footnotes.xml"/>'
+    parts = {
+        "word/document.xml": f"<document><body><p>{run('Hello')}</p></body></document>",
+        "word/_rels/document.xml.rels": f"<Relationships>{relationship}</Relationships>",
+        "word/footnotes.xml": f"<footnotes>{note * 350_000}</footnotes>",
+    }
+
+    assert "512 MB of memory" in refused(load("notes.docx", archive(parts)), 422)["detail"]
+    assert articles(centre, base) == {}
 
 
 def test_a_changed_file_updates_and_withdraws_its_articles(centre, knowledge, base, load):

@@ -91,6 +91,7 @@ def test_words_and_codes_are_found_however_they_are_joined(knowledge):
         "mail": ("Changing your email address", "Do that in your profile."),
         "cover": ("Insurance", "Our war\u00adranty covers your car."),
         "pets": ("Pets", "One pet is free."),
+        "shirt": ("T-shirt sizes", "They run from S to XL."),
     }
     base = knowledge.base(articles=articles)
     expected = {
@@ -103,6 +104,10 @@ def test_words_and_codes_are_found_however_they_are_joined(knowledge):
         "how is a giftcard valid": ["gift"],
         "change e-mail address": ["mail"],
         "car warranty": ["cover"],
+        "tshirt": ["shirt"],
+        "tshirts": ["shirt"],
+        "tcard": [],
+        "t-shirt sizes": ["shirt"],
         "carpet": [],
     }
 

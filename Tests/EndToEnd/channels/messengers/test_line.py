@@ -119,7 +119,7 @@ def test_every_kind_of_message_arrives_once_and_other_events_do_not(line, yuki, 
 
 
 def test_long_texts_files_cards_and_buttons_fit_lines_formats(centre, line, yuki, agent):
-    files = {"a.png": png(1), "b.mp4": VIDEO, "規約.pdf": PDF, "large.png": png(2) + bytes(1_000_000)}
+    files = {"a.png": png(1), "b.mp4": VIDEO, "規約.pdf": PDF, "damaged.png": png(2)[:8] + bytes(1_000_000)}
     send(agent, "😀" * 2_501, [agent.upload(*file) for file in files.items()])
 
     assert [[message["type"] for message in messages] for _, messages in line.accepted] == [

@@ -145,3 +145,29 @@ def test_an_agents_mail_leaves_without_the_rest_of_a_card(centre):
         agent.reply("", mail={"html": f"<p>{second}</p>", "subject": "The rest"})
         sent = mail.expect(2)[1]
     assert (sent["Subject"], text_of(sent)) == ("The rest", HIDDEN_HALF) and HIDDEN_HALF in html_of(sent)
+
+
+@pytest.mark.parametrize("length", [1, 2])
+def test_a_last_piece_of_any_length_completes_a_card(centre, length):
+    card, chat = Card(), centre.chat()
+    first = card.text[:-length]
+    for text in [f"my card is {first}", card.text[-length:], "cvv 737"]:
+        chat.visitor.say(text)
+
+    assert chat.visitor.texts()[1:] == [f"my card is {'•' * len(first)}", "•" * length, "cvv •••"]
+
+
+def test_a_short_last_piece_completes_a_card_on_a_messenger(centre):
+    card = Card()
+    with OpenMessaging(centre) as provider:
+        customer, agent = serve(provider, f"my card is {card.text[:-2]}")
+        provider.write(customer, card.text[-2:])
+        expect_received(agent, f"my card is {'•' * 17}", "••")
+
+
+def test_a_mistyped_card_and_its_code_are_masked_beside_a_word_about_payment(centre):
+    chat = centre.chat()
+    for text in ["my card 4111 1111 1111 1112 exp 12/28 cvv 123", "My order is 4111 1111 1111 1112"]:
+        chat.visitor.say(text)
+
+    assert chat.visitor.texts()[1:] == ["my card •••• 1112 exp 12/28 cvv •••", "My order is 4111 1111 1111 1112"]

@@ -1,4 +1,4 @@
-"""New installations mask cards, upgraded ones opt in, and masking needs no database."""
+"""New and upgraded installations mask cards unless someone chooses otherwise, and masking needs no database."""
 
 from playwright.sync_api import expect
 
@@ -21,22 +21,22 @@ def stored(api, text):
     return api.post(f"/conversations/{id}/messages", {"text": text, "from": "customer"})["text"]
 
 
-def test_an_upgraded_cluster_masks_only_after_it_opts_in():
+def test_an_upgraded_cluster_masks_until_it_opts_out():
     card = Card()
     with ReleaseNodes(stored=True) as nodes:
         admin = nodes.api()
-        assert admin.get("/card-masking") == {"enabled": False}
-        refused(admin.request("PUT", "/organization", {"cardNumbers": "mask"}), 422)
+        assert admin.get("/card-masking") == {"enabled": True} and stored(admin, card.text) == card.masked
+        refused(admin.request("PUT", "/organization", {"cardNumbers": "keep"}), 422)
         refused(admin.request("POST", "/conversations/c-1/redactions", {"message": 1}), 422, "version-floor-too-low")
         until(lambda: admin.get("/cluster/version-floor")["highestPossible"] >= 3, "all nodes to announce")
         nodes.control("version-floor", "raise", "3", "--yes")
         until_equal(nodes.formats, {25})
-        assert admin.get("/card-masking") == {"enabled": False} and stored(admin, card.text) == card.text
+        assert admin.get("/card-masking") == {"enabled": True} and stored(admin, card.text) == card.masked
 
         assert pointers(admin.request("PUT", "/organization", {"cardNumbers": "hide"})) == ["/cardNumbers"]
-        admin.put("/organization", {"cardNumbers": "mask"})
+        admin.put("/organization", {"cardNumbers": "keep"})
         admin.put("/organization", {"country": "DE"})
-        until_equal(lambda: stored(admin, card.text), card.masked)
+        until_equal(lambda: stored(admin, card.text), card.text)
 
 
 def test_cards_are_masked_while_the_database_is_down(stack, site):
