@@ -30,7 +30,8 @@ package enum DataActions: Feature {
             milliseconds bigint NOT NULL,
             PRIMARY KEY (action, hour, outcome, bucket)
         );
-        """
+        """,
+        TemplateMigrations.dynamicsPhoneSearch,
     ]
 
     /// Inputs, responses and outputs are not stored.

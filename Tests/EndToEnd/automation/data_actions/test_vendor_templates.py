@@ -1,5 +1,6 @@
 """The ready templates, against stand-ins for the vendors' APIs."""
 
+import copy
 import json
 import re
 
@@ -8,6 +9,7 @@ import pytest
 from support.crm import try_action
 from support.crm_vendors import PEOPLE, Dynamics, Salesforce, Zendesk
 from support.crms.servers import ServiceNow
+from support.feed import sql
 from support.processes import ROOT
 
 
@@ -94,3 +96,24 @@ def test_a_template_finds_a_caller_however_the_crm_writes_the_number(centre, sta
             assert [match["name"] for match in result["values"]["matches"]] == same, result
         for text in ["anonymous", "%", "} OR {a*"]:
             assert try_action(centre, by_phone, phone=text)["failure"]["kind"] == "invalidInput"
+
+
+def test_an_upgrade_replaces_the_throttled_search_of_dynamics_unless_a_user_has_edited_it(stack, centre):
+    pattern = "{{input.phone.phoneSpellings()[0].split('').join('%')}}"
+    columns = ["telephone1", "telephone2", "telephone3", "mobilephone"]
+    released = "statecode eq 0 and (" + " or ".join(f"contains({name},'{pattern}')" for name in columns) + ")"
+    source = (ROOT / "Sources/Apps/Automation/DataActions/TemplateMigrations.swift").read_text()
+    migration = re.search(r'dynamicsPhoneSearch = #"""(.+?)"""#', source, re.DOTALL)[1]
+    with Dynamics() as vendor:
+        action = install(centre, vendor)[1]
+        path = f"/data-actions/{action}"
+        current = centre.admin.get(path)
+
+        for stored, is_replaced in [(released, True), (f"{released} and donotphone eq false", False)]:
+            old = copy.deepcopy(current)
+            old["rest"]["query"][1] |= {"quoting": "odata", "value": stored}
+            centre.admin.put(path, old)
+
+            sql(stack, migration)
+
+            assert centre.admin.get(path) == (current if is_replaced else old)
