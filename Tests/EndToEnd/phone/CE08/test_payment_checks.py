@@ -144,7 +144,7 @@ def test_CE08_check_7_an_amount_below_the_minimum_is_asked_again(ivr, stripe):
 def test_CE08_check_8_after_the_last_decline_the_call_is_in_the_queue_or_with_its_agent(ivr, stripe):
     application = stripe.application(maximumDeclines=2)
     assisted = AssistedPayment(ivr, application)
-    callers = [ivr.call(payment_line(ivr, application)), assisted.start()]
+    callers = [ivr.call(payment_line(ivr, application, reference="Order 1002")), assisted.start()]
 
     for caller in callers:
         caller.expect(ASK_NUMBER).press(card_keys(DECLINED))
@@ -186,7 +186,8 @@ def test_CE08_check_10_card_number_and_code_are_nowhere_after_a_payment(stack, c
     caller.call.say(tone(None, 0))
     stripe.release()
     assisted.wait_resumed()
-    automated = ivr.call(payment_line(ivr, application)).expect(ASK_NUMBER).press(card_keys(AMEX, code))
+    automated = ivr.call(payment_line(ivr, application, reference="Order 1002"))
+    automated.expect(ASK_NUMBER).press(card_keys(AMEX, code))
     caller.call.hang_up()
     automated.queued("paid")
     automated.call.hang_up()

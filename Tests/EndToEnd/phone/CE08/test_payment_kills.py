@@ -9,6 +9,7 @@ from support.payments import (
     ASK_EXPIRY,
     ASK_NUMBER,
     EXPIRY,
+    NOT_REPEATED,
     NOT_TAKEN,
     PAID,
     REFERENCE,
@@ -39,7 +40,7 @@ def start_both(ivr, stripe):
     """Returns an automated caller and an assisted payment, both at the question for the card."""
     application = stripe.application()
     assisted = AssistedPayment(ivr, application)
-    automated = ivr.call(payment_line(ivr, application)).expect(ASK_NUMBER)
+    automated = ivr.call(payment_line(ivr, application, reference="Order 1002")).expect(ASK_NUMBER)
     assisted.start().expect(ASK_NUMBER)
     return automated, assisted
 
@@ -180,7 +181,7 @@ def test_a_restore_rebuilds_a_flows_payment_and_only_the_amount_of_an_erased_one
     until_equal(lambda: [tuple(map(one.get, names)) for one in kept.payments()], [details])
     bare = "num_nonnulls(conversation, digests, reference, card, transaction) = 0"
     assert sql(stack, f"SELECT amount FROM payments WHERE application = '{application}' AND {bare}") == ["20.00"]
-    ivr.call(lines[0]).expect(ASK_NUMBER).press(card_keys()).expect(NOT_TAKEN)
+    ivr.call(lines[0]).expect(ASK_NUMBER).press(card_keys()).expect(NOT_REPEATED)
 
 
 def test_payments_without_a_trace_are_taken_from_stripe_and_not_repeated(stack, centre, ivr, stripe, billing, tmp_path):
@@ -197,7 +198,7 @@ def test_payments_without_a_trace_are_taken_from_stripe_and_not_repeated(stack, 
     since = f"{datetime.now(UTC) - timedelta(days=1):%Y-%m-%dT%H:%M:%SZ}"
     run_backup(stack, tmp_path, "repair", "--since", since, "--yes")
 
-    ivr.call(again).expect(ASK_NUMBER).press(card_keys()).expect(NOT_TAKEN)
+    ivr.call(again).expect(ASK_NUMBER).press(card_keys()).expect(NOT_REPEATED)
     paid = f"FROM payments WHERE application = '{application}' AND state = 'paid' AND division = '{centre.division}'"
     assert sql(stack, f"SELECT count(*), sum(amount::numeric), count(reference) {paid}") == ["121|6037.90|1"]
     assert len(stripe.charges) == 1 and "Card payments were recovered from their gateway" in open_alerts(stack)

@@ -4,7 +4,17 @@ import time
 
 import pytest
 
-from support.payments import ASK_NUMBER, NOT_TAKEN, PAID, UNCONFIRMED, card_keys, pay, payment_line
+from support.payments import (
+    ALREADY_PAID,
+    ASK_NUMBER,
+    NOT_REPEATED,
+    NOT_TAKEN,
+    PAID,
+    UNCONFIRMED,
+    card_keys,
+    pay,
+    payment_line,
+)
 from support.providers.stripe import MASTERCARD, VISA
 from support.waiting import until, until_equal
 
@@ -12,7 +22,7 @@ pytestmark = pytest.mark.voice
 
 
 def test_currencies_with_special_units_are_charged_in_stripes(ivr, stripe):
-    amounts = {"UGX": "5000", "HUF": "11480", "KWD": "12.340"}
+    amounts = {"UGX": "5000", "HUF": "11480", "KWD": "12.340", "IDR": "1500000"}
 
     callers = [pay(ivr, stripe.application(code, currency=code), amount=amount) for code, amount in amounts.items()]
 
@@ -22,6 +32,7 @@ def test_currencies_with_special_units_are_charged_in_stripes(ivr, stripe):
         "ugx": 500_000,
         "huf": 1_148_000,
         "kwd": 12_340,
+        "idr": 150_000_000,
     }
 
 
@@ -74,7 +85,7 @@ def test_an_invoice_is_not_paid_twice_by_a_caller_who_tries_again(ivr, stripe):
     first.queued("paid")
     again, other = pay(ivr, application, name="Again"), pay(ivr, application, name="Rest", amount="5")
 
-    again.expect(NOT_TAKEN).queued("help")
+    again.expect(ALREADY_PAID, NOT_REPEATED).queued("help")
     other.queued("paid")
     assert "has already been made" in str(again.run())
     assert [each["amount"] for each in stripe.charges] == [4_990, 500]

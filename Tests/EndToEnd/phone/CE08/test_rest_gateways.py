@@ -25,7 +25,7 @@ from support.payments import (
     pay,
 )
 from support.providers.stripe import DECLINED, MASTERCARD, VISA
-from support.waiting import until_equal
+from support.waiting import until, until_equal
 
 pytestmark = pytest.mark.voice
 
@@ -74,6 +74,36 @@ def test_each_currency_is_charged_in_its_own_unit_and_a_lost_response_only_once(
     assert (len(adyen.attempts()), len(adyen.charges)) == (4, 3)
 
 
+def test_adyen_gets_the_currencies_that_it_counts_differently_in_its_own_unit(ivr, adyen):
+    codes = ["IDR", "CVE", "CLP", "ISK"]
+
+    callers = [pay(ivr, adyen.application(code, currency=code), amount="5000") for code in codes]
+
+    assert [float(caller.queued("paid")["paymentAmount"]) for caller in callers] == [5000] * 4
+    charged = {each["amount"]["currency"]: each["amount"]["value"] for each in adyen.charges}
+    assert charged == {"IDR": 5_000, "CVE": 5_000, "CLP": 500_000, "ISK": 500_000}
+
+
+def test_checkout_gets_pesos_in_hundredths_and_no_more_of_a_reference_than_it_takes(ivr, checkout):
+    reference = "Order " + "x" * 150
+
+    caller = pay(ivr, checkout.application(currency="CLP"), amount="5000", reference=reference)
+
+    assert until(lambda: caller.conversation()["attributes"].get("paymentResult"), "the result") == "paid"
+    assert [(each["amount"], each["description"]) for each in checkout.charges] == [(500_000, reference[:100])]
+    assert [(each["amount"], each["reference"]) for each in caller.payments()] == [("5000", reference)]
+
+
+def test_checkouts_preset_needs_the_merchants_own_host(centre, checkout):
+    [preset] = (each for each in centre.admin.get("/payment-gateway-presets")["items"] if each["id"] == "checkout")
+    assert preset["url"] == "https://YOUR_PREFIX.api.sandbox.checkout.com"
+    document = checkout.document(checkout.preset("checkout"), name="Shop", url=preset["url"])
+
+    response = centre.admin.request("PUT", f"/payment-applications/{centre.id('shop')}", document)
+
+    assert list(pointers(response)) == ["/url"] and "still has a placeholder" in response.text
+
+
 def test_a_card_that_the_gateway_echoes_is_stored_nowhere(stack, centre, ivr, billing):
     expressions = ["body.receipt", "'R' + body.cardNumber + '7'", "body.cardCode", "int(body.cardNumber + 'x')"]
     applications = [billing.application(f"Echo {n}", {"transaction": each}) for n, each in enumerate(expressions)]
@@ -82,8 +112,8 @@ def test_a_card_that_the_gateway_echoes_is_stored_nowhere(stack, centre, ivr, bi
     callers = [pay(ivr, application, ECHOED) for application in applications]
     transactions = [caller.queued("paid").get("paymentTransaction") for caller in callers]
     billing.faults = [Reply({"error": {"message": f"Bad card {ECHOED}"}}, status) for status in (400, 500)]
-    callers += [pay(ivr, applications[0], ECHOED, name="Refused").expect(NOT_TAKEN)]
-    callers += [pay(ivr, applications[0], ECHOED, name="Error").expect(UNCONFIRMED)]
+    callers += [pay(ivr, applications[0], ECHOED, name="Refused", reference="Order 2").expect(NOT_TAKEN)]
+    callers += [pay(ivr, applications[0], ECHOED, name="Error", reference="Order 3").expect(UNCONFIRMED)]
     callers += [pay(ivr, broken, ECHOED).expect(NOT_TAKEN)]
 
     assert re.fullmatch(r"R-\d", transactions[0]) and not any(transactions[1:])
@@ -109,7 +139,7 @@ def test_a_look_up_settles_an_unknown_outcome_in_the_call_or_after_it(centre, iv
     assert pay(ivr, application).queued("paid")["paymentTransaction"] == checkout.charges[0]["id"]
     checkout.faults, checkout.is_indexed = ["lost"] * 3, False
 
-    late = pay(ivr, application, name="Late").expect(UNCONFIRMED)
+    late = pay(ivr, application, name="Late", reference="Order 1002").expect(UNCONFIRMED)
     assert open_alerts(sue) == ["The outcome of a card payment is unknown"]
     checkout.is_indexed = True
 

@@ -44,7 +44,7 @@ def test_OP04_check_2_a_tls_trunk_carries_calls_and_refuses_plain_udp(
 ):
     ann = calls.agent("Ann", queue)
     plain = calls.enter(Carrier(stack.sip_port, address=secure_carrier.address))
-    by_address = calls.trunk("By address", transport="tls")
+    by_address = calls.trunk("By address", transport="tls", srtp=False)
 
     attempts = [
         plain.call(calls.outside_number(), number, credentials=(digest["username"], PASSWORD)),

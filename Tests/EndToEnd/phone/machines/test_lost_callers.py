@@ -5,7 +5,7 @@ from support.interruptions import APOLOGY, call_to, wait_outcome
 from support.ivr import PhoneCaller
 from support.marker import stored_files
 from support.payments import ASK_NUMBER, PAID, UNCONFIRMED, card_keys, payment_line
-from support.providers.stripe import MASTERCARD
+from support.providers.stripe import AMEX, MASTERCARD
 from support.recordings import recordings
 from support.telephony.tones import Tone
 from support.voice_machines import voice_cluster
@@ -106,7 +106,7 @@ def test_only_the_lost_machines_payments_are_closed_and_no_card_is_charged_twice
     # The card whose outcome is unknown would be refused.
     elsewhere.press(card_keys(MASTERCARD)).expect(PAID)
     again = PhoneCaller(ivr, call_to(carrier, entering.call.caller)).expect(APOLOGY)
-    again.expect(ASK_NUMBER).press(card_keys(MASTERCARD)).expect(PAID)
+    again.expect(ASK_NUMBER).press(card_keys(AMEX, code="0737")).expect(PAID)
     back = PhoneCaller(ivr, call_to(carrier, charged.call.caller)).expect(APOLOGY, UNCONFIRMED)
     assert charged.queued("Support")["paymentResult"] == "unknown"
     assert (states(), len(stripe.charges)) == ([["abandoned", "paid"], ["unknown"]], 3)

@@ -11,7 +11,7 @@ from support.interruptions import APOLOGY, call_to, wait_no_calls, wait_outcome
 from support.ivr import PhoneCaller
 from support.machine_calls import agent_on_all_machines, wait_configured
 from support.payments import ASK_NUMBER, PAID, WAS_DECLINED, card_keys, payment_line
-from support.providers.stripe import DECLINED
+from support.providers.stripe import DECLINED, MASTERCARD
 from support.relay import Relay
 from support.telephony.carrier import RING
 from support.telephony.tones import Tone
@@ -107,7 +107,8 @@ def test_a_woken_machine_that_knows_nothing_of_the_takeover_charges_no_card(stac
     back.expect(ASK_NUMBER).press(card_keys()).expect(PAID)
     woken.cluster_link.cut()
     woken.wake()
-    first.press(card_keys())
+    # The same card would be stopped earlier, as a repetition.
+    first.press(card_keys(MASTERCARD))
 
     refusal = "The payment was cancelled after a failure."
     until(lambda: refusal in woken.log("apps").read_text()[logged:] or stripe.charges[1:], "the old call's charge")

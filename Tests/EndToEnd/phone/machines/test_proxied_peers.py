@@ -29,17 +29,31 @@ from phone.voice.test_peer_responses import (
     test_a_phone_that_forwards_or_is_not_to_be_disturbed_declines_its_offer,
     test_a_trunk_withdraws_a_registration_that_it_no_longer_has,
 )
+from phone.voice.test_return_path import (
+    Entrance,
+    test_an_incoming_call_is_hung_up_at_an_address_whose_certificate_has_the_trunks_name,
+    test_the_hang_up_of_an_incoming_call_reaches_no_server_with_a_wrong_certificate,
+)
 from support.calls import PHONE_PASSWORD
 from support.ports import new_client_address
 from support.telephony.carrier import Carrier
 from support.telephony.peers import Registrar, SilentPeer
 from support.telephony.phone import Phone
-from support.telephony.stream_peer import StreamPeer
+from support.telephony.stream_peer import StreamPeer, carrier_certificate
 from support.telephony.tones import Tone
 from support.voice_proxies import FRONT_ADDRESS, proxied_cluster
 from support.waiting import TIMEOUT_SECONDS, until, until_equal
 
 stack = proxied_cluster(2, floats=True)
+
+
+@pytest.fixture
+def entrance(stack):
+    def has_refused(server):
+        text = f"The certificate of {server.address}:{server.port} is not valid"
+        return text in stack.holder.log("kamailio").read_text()
+
+    return Entrance(FRONT_ADDRESS, stack.certificate, has_refused)
 
 
 def status_of(method, uri, receiver, *headers, source=None, to_tag=""):
@@ -56,15 +70,6 @@ def status_of(method, uri, receiver, *headers, source=None, to_tag=""):
         while (status := int(peer.recv(65536).split()[1])) < 200:
             pass
         return status
-
-
-def carrier_certificate(folder, name, issuer=None):
-    """Returns a file with a certificate and its key. Without an issuer, it is self-signed."""
-    signer = ["-CA", issuer, "-CAkey", issuer.with_suffix(".key")] if issuer else []
-    request = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=Carrier", "-keyout", "-"]
-    both = folder / "carrier.pem"
-    both.write_bytes(subprocess.check_output([*request, *signer, "-addext", f"subjectAltName={name}"]))
-    return both
 
 
 def test_the_proxy_relays_nothing_for_outsiders_and_asterisk_accepts_only_the_voice_machines(stack, calls):
@@ -90,7 +95,7 @@ def test_the_proxy_relays_nothing_for_outsiders_and_asterisk_accepts_only_the_vo
 
 def test_a_trunk_cannot_hide_a_header_from_the_proxy_that_asterisk_would_read(stack, calls, centre, number):
     phone = f'Authorization: Digest username="{calls.phone_account(centre.agent("Ann"))}", realm="proxy"'
-    secure = calls.trunk("Secure", transport="tls")
+    secure = calls.trunk("Secure", transport="tls", srtp=False)
 
     def status(header):
         uri, contact = f"sip:{number}@{FRONT_ADDRESS}", f"Contact: <sip:a@{secure.address}>"
@@ -105,7 +110,10 @@ def test_a_trunk_cannot_hide_a_header_from_the_proxy_that_asterisk_would_read(st
 def test_internal_headers_neither_come_from_outside_nor_go_there(stack, calls, centre, number, ann):
     forged = {"Tandem-Transport": "tls", "Tandem-Key": "forged", "X-Tandem-Test": "1", "X-Case": "7"}
     assert (
-        calls.trunk("Secure", transport="tls").call(calls.outside_number(), number, headers=forged).wait_ended() == 403
+        calls.trunk("Secure", transport="tls", srtp=False)
+        .call(calls.outside_number(), number, headers=forged)
+        .wait_ended()
+        == 403
     )
     incoming = calls.call(number, headers=forged)
     attributes = calls.wait_queued(incoming)["attributes"]

@@ -183,7 +183,7 @@ def test_a_test_call_names_the_address_that_the_trunk_lacks(line):
 
 
 def test_a_tls_trunk_refuses_udp_while_asterisk_listens_on_all_interfaces(calls, line):
-    plain = calls.trunk("Plain", transport="tls")
+    plain = calls.trunk("Plain", transport="tls", srtp=False)
 
     assert plain.call(ABROAD, line.number).wait_ended() == 403
 

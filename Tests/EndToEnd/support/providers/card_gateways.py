@@ -78,7 +78,8 @@ class Checkout(CardGateway):
     def _process(self, request: Request) -> Reply:
         body, source = request.json, request.json["source"]
         numbers = [body["amount"], source["expiry_month"], source["expiry_year"]]
-        if not all(type(each) is int for each in numbers) or len(body["reference"]) > 50:
+        is_too_long = len(body["reference"]) > 30 or len(body["description"] or "") > 100
+        if not all(type(each) is int for each in numbers) or is_too_long:
             return Reply({"error_type": "request_invalid", "error_codes": ["request_body_malformed"]}, 422)
         is_approved = source["number"] != DECLINED
         payment = {"id": f"pay_{secrets.token_hex(13)}", "approved": is_approved, "reference": body["reference"]}

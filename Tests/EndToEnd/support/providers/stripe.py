@@ -185,7 +185,7 @@ class Stripe(JsonServer):
         amount, currency = int(form["amount"]), form["currency"]
         if amount < MINIMUMS.get(currency, 1):
             return invalid("amount_too_small", "amount")
-        if amount > 99_999_999:
+        if amount > 999_999_999_999:
             return invalid("amount_too_large", "amount")
         if amount % MULTIPLES.get(currency, 1):
             return invalid(None, "amount")

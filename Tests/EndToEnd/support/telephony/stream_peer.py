@@ -4,6 +4,7 @@ import contextlib
 import socket
 import socketserver
 import ssl
+import subprocess
 import threading
 
 from support.ports import reserve_port
@@ -11,8 +12,18 @@ from support.telephony.resources import Resources
 from support.telephony.sipp import header_fields
 
 
+def carrier_certificate(folder, name, issuer=None):
+    """Returns a file with a certificate and its key. Without an issuer, it is self-signed."""
+    signer = ["-CA", issuer, "-CAkey", issuer.with_suffix(".key")] if issuer else []
+    request = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=Carrier", "-keyout", "-"]
+    both = folder / "carrier.pem"
+    both.write_bytes(subprocess.check_output([*request, *signer, "-addext", f"subjectAltName={name}"]))
+    return both
+
+
 class StreamPeer(Resources):
-    """Accepts each registration, ignores OPTIONS and refuses the rest. `methods` lists those of the requests.
+    """Accepts each registration, ignores OPTIONS and refuses the rest. `methods` lists those of the requests,
+    and `call_ids` their calls.
 
     With `certificate`, a file that also has the key, it speaks TLS.
     """
@@ -23,6 +34,7 @@ class StreamPeer(Resources):
         super().__init__()
         self.port = reserve_port()
         self.methods = []
+        self.call_ids = []
         self._certificate = certificate
         self._connections = []
 
@@ -51,6 +63,7 @@ class StreamPeer(Resources):
                     headers = header_fields(iter(lambda: stream.readline().decode().strip(), ""))
                     stream.read(int(headers["content-length"]))
                     self._respond(connection, method := start.decode().split()[0], headers)
+                    self.call_ids.append(headers["call-id"])
                     self.methods.append(method)
 
     @staticmethod
