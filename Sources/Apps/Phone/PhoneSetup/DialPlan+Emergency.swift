@@ -7,8 +7,7 @@ extension DialPlan {
 
     /// Whether a number is an emergency number of the organization's country, or of a location.
     func isEmergencyNumber(_ number: String) -> Bool {
-        EmergencyNumbers.of(country: country).contains(number)
-            || locations.values.contains { $0.numbers.contains(number) }
+        EmergencyNumbers.of(country: country).contains(number) || numbersOfLocations.contains(number)
     }
 
     /// Returns the party for a user's call to an emergency number; nil for any other number.

@@ -43,10 +43,13 @@ package struct DialPlan: Sendable {
     /// The enabled users, and their profiles.
     package var staff: [String: StaffMember] = [:]
     package var profiles: [String: StaffProfile] = [:]
-    package var locations: [String: EmergencyLocation] = [:]
+    package var locations: [String: EmergencyLocation] = [:] {
+        didSet { numbersOfLocations = Set(locations.values.flatMap(\.numbers)) }
+    }
     package var limits: [String: CallLimit] = [:]
     package var relays: [String: RelayServer] = [:]
     private(set) var ownAreas: Set<CallingArea> = []
+    private(set) var numbersOfLocations: Set<String> = []
     private var phonesByUser: [String?: String] = [:]
     private var numbersByUser: [String?: [String]] = [:]
 

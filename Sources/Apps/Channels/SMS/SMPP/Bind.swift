@@ -48,8 +48,10 @@ actor Bind {
                 try await SMPPSession.run(numbers[0].document, services) { try await self.serve($0) }
             } catch {
                 guard !Task.isCancelled else { return }
+                let advice = numbers[0].document.tls && boundAt == nil ? ". Check that the port is one for TLS." : ""
                 let failure =
-                    error as? ChannelFailure ?? .unavailable("The connection to the SMS centre failed: \(error)")
+                    error as? ChannelFailure
+                    ?? .unavailable("The connection to the SMS centre failed: \(error)\(advice)")
                 if let boundAt, .now > boundAt + Self.stablePeriod { pause = Self.firstPause }
                 // Carriers lock a login after many wrong passwords.
                 if case .unauthorized = failure { pause = Self.longestPause }
