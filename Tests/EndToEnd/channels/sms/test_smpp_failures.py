@@ -157,6 +157,14 @@ def test_tls_needs_a_certificate_for_the_host_from_the_authority(stack, site, tm
         agent.expect_delivery(agent.reply("Encrypted"), "delivered")
 
 
+def test_tls_on_a_plain_port_names_the_cause_and_sends_no_password(centre):
+    with Smsc(centre) as smsc:
+        smsc.connect(centre.queue(), tls=True)
+
+        assert "TLS" in centre.admin.post(f"{smsc.path}/test")["detail"]
+        assert smsc.call("log", "binds") == []
+
+
 def test_a_private_address_is_refused_unless_the_operator_allows_it(stack, site):
     with separate(stack, site, {}) as (_, centre, smsc):
         with pytest.raises(AssertionError, match=r"422 .*allowedNetworks"):

@@ -109,12 +109,8 @@ def test_a_trunk_cannot_hide_a_header_from_the_proxy_that_asterisk_would_read(st
 
 def test_internal_headers_neither_come_from_outside_nor_go_there(stack, calls, centre, number, ann):
     forged = {"Tandem-Transport": "tls", "Tandem-Key": "forged", "X-Tandem-Test": "1", "X-Case": "7"}
-    assert (
-        calls.trunk("Secure", transport="tls", srtp=False)
-        .call(calls.outside_number(), number, headers=forged)
-        .wait_ended()
-        == 403
-    )
+    secure = calls.trunk("Secure", transport="tls", srtp=False)
+    assert secure.call(calls.outside_number(), number, headers=forged).wait_ended() == 403
     incoming = calls.call(number, headers=forged)
     attributes = calls.wait_queued(incoming)["attributes"]
     assert {name for name in attributes if name.startswith("sip")} == {"sipXCase"}
