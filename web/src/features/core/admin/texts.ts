@@ -150,7 +150,7 @@ export const t = defineTexts({
   modelTestAbout: "Sends a request to each model, with the saved settings.",
   modelTest: "Test",
   "model.chat": "The chat model",
-  "model.longPrompt": "With a long conversation, the chat model",
+  "model.longPrompt": "The chat model, given a long conversation,",
   "model.embeddings": "The embedding model",
   helpSiteAddress: "Address",
   helpSiteOn: "Anyone can read the published articles here, except internal ones.",
