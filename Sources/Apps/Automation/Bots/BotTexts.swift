@@ -33,7 +33,10 @@ package struct BotTexts: APIModel {
         ("noAnswer", \.noAnswer, CustomerText("Sorry, I do not know the answer to that.")),
         ("waiting", \.waiting, CustomerText("Take your time.")),
         ("mayHelp", \.mayHelp, CustomerText("I am not sure, but this may help:")),
-        ("startAgain", \.startAgain, CustomerText("Some time has passed, so we need to start again.")),
+    ]
+    /// A bot works without these, so a language without a built-in translation has no gap.
+    static let optional: [Unstored] = [
+        ("startAgain", \.startAgain, CustomerText("Some time has passed, so we need to start again."))
     ]
     package static let rules: [String: FieldRule] = [
         "confirm": FieldRule(text, note: "After a read-back of the values. Default: \(confirmation.english)"),

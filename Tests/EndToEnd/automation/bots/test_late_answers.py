@@ -6,22 +6,33 @@ import math
 import pytest
 
 from support.bot_services import QUESTIONS, DialogflowCX, DialogflowES, Lex, booking_flow
-from support.knowledge import QUESTION
+from support.knowledge import QUESTION, BotChat
+from support.waiting import until
 
 pytestmark = pytest.mark.moves_clock
 
 START_AGAIN = "Some time has passed, so we need to start again."
 
 
+def pass_ten_minutes(stack, centre, conversation):
+    """A longer jump would let the flow's lease lapse."""
+    lease = centre.conversation(conversation)["lease"]
+    stack.advance(minutes=10)
+    until(lambda: centre.conversation(conversation)["lease"] != lease, "the renewal")
+
+
 def waiting_chat(stack, knowledge, service, minutes):
     """Returns a chat whose bot asked for the day of arrival that long ago. It has no retry."""
     service.leeway = math.inf  # The stack's clock is ahead.
     flow = booking_flow(knowledge, service.bot(knowledge, retries=0), slots={"tier": "gold"}, timeoutSeconds=43_200)
-    chat = knowledge.chat(flow, "A hotel, please")
+    deployment = knowledge.centre.deployment(knowledge.queue, flow=flow, idleSeconds=86_400)
+    chat = BotChat(knowledge.centre, deployment, "A hotel, please")
     assert chat.say("Rome") == [QUESTIONS["CheckIn"]]
     if isinstance(service, Lex):
         service.own_attributes = {}
-    stack.advance(minutes=minutes)
+    for _ in range(minutes // 10):
+        pass_ten_minutes(stack, knowledge.centre, chat.conversation)
+    stack.advance(minutes=minutes % 10)
     service.wait(minutes)
     return chat
 
@@ -29,7 +40,7 @@ def waiting_chat(stack, knowledge, service, minutes):
 @pytest.mark.parametrize("stand_in", [DialogflowES, Lex])
 def test_a_forgotten_task_starts_again_openly_with_the_flows_values_and_costs_no_retry(stack, knowledge, stand_in):
     with stand_in() as service:
-        chat = waiting_chat(stack, knowledge, service, minutes=40)
+        chat = waiting_chat(stack, knowledge, service, minutes=30)
 
         assert chat.say("2031-03-12") == [START_AGAIN, QUESTION]
 
@@ -39,7 +50,7 @@ def test_a_forgotten_task_starts_again_openly_with_the_flows_values_and_costs_no
 
 def test_cx_is_asked_to_remember_the_dialog(stack, knowledge):
     with DialogflowCX() as service:
-        chat = waiting_chat(stack, knowledge, service, minutes=40)
+        chat = waiting_chat(stack, knowledge, service, minutes=30)
 
         assert chat.say("2031-03-12") == [QUESTIONS["Nights"]]
 

@@ -88,7 +88,7 @@ extension DialogTurn {
         if !dialog.open.isEmpty { finishTask(isComplete: false, isCancelled: true) }
         result = .phrase
         dialog.misses = 0
-        reply.messages = [bot.texts.startAgain].compactMap(\.self)
+        reply.messages = [bot.texts.startAgain ?? bot.texts.invalid]
         askOpenly()
     }
 

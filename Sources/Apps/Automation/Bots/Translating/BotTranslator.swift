@@ -69,6 +69,12 @@ struct BotTranslator {
         for (name, field, standard) in BotTexts.unstored {
             texts[keyPath: field] = text(texts[keyPath: field], standard, name)
         }
+        for (name, field, standard) in BotTexts.optional {
+            let own = texts[keyPath: field]
+            let isAuthored = own != nil || original.variant(of: standard.english, in: language) != nil
+            let builtIn = catalogue.translation(of: standard, in: language) ?? (isEnglish ? standard.english : nil)
+            texts[keyPath: field] = isAuthored ? text(own, standard, name) : builtIn
+        }
         bot.texts = texts
     }
 
