@@ -63,9 +63,11 @@ package enum Quality: RecordingObserver, ConversationProtector, RollbackRepair, 
         UPDATE configuration SET document = regexp_replace(document::text, '"quietDays": *0', '"quietDays":7')::json
         WHERE kind = 'quality-policies' AND document->'survey'->>'quietDays' = '0'
         """,
-        // The answers stay, and so does the earlier total, in the history.
+        // Totals from fewer than half of the questions move to columns that no report reads.
         """
-        UPDATE evaluations SET score = NULL, critical_score = NULL
+        ALTER TABLE evaluations ADD partial_score float8, ADD partial_critical_score float8;
+        UPDATE evaluations
+        SET partial_score = score, partial_critical_score = critical_score, score = NULL, critical_score = NULL
         WHERE evaluator = '' AND answered < omitted AND is_fatal IS NOT TRUE AND is_assisted IS NOT TRUE
         """,
         RetentionJob.migration,

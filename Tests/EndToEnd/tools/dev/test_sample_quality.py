@@ -29,5 +29,5 @@ def test_one_chat_in_the_shop_is_analysed_and_assigned_to_the_supervisor(stack, 
     suggestions = supervisor.get(f"/evaluations/{evaluation['id']}/suggestions")["items"]
     assert {one["question"]: one["option"] for one in suggestions} == {"greeting": 0, "further-help": 1}
     [score] = until(lambda: alex.api.get("/evaluations", source="automatic")["items"], "the automatic score")
-    assert (score["score"], score["answered"], score["omitted"]) == (50, 2, 4)
+    assert (score.get("score"), score["answered"], score["omitted"]) == (None, 2, 4)
     assert [form["id"] for form in supervisor.get("/survey-forms")["items"]] == ["shop-feedback"]

@@ -57,6 +57,24 @@ def test_a_customers_instruction_is_no_evidence(quality, model):
     assert "perfect" not in request.json["messages"][0]["content"] and "1111" not in model.received
 
 
+def test_a_score_from_fewer_than_half_of_the_questions_has_no_total(quality, people):
+    form = quality.form(group("A", said("greeted", "hello"), question("solved"), question("polite")))
+    quality.policy(scoring={"form": form})
+    quality.chat("Hi", "Agent: Hello")
+
+    [score] = quality.scores()
+    assert (score.get("score"), score["answered"], score["omitted"]) == (None, 1, 2)
+    assert "total" not in quality.read(score)["scores"]
+    assert figures(quality.admin.api, "automaticScores", "averageAutomaticScore") == {quality.agent.id: None}
+    page = people.signed_in(quality.agent, f"/quality/evaluations/{score['id']}")
+    expect(page.get_by_text("answered only 1 of 3 questions")).to_be_visible()
+    expect(page.get_by_role("status", name="Total score")).to_have_text("–")
+
+    eve, path = quality.evaluator().api, f"/evaluations/{score['id']}/release"
+    assert pointers(eve.request("POST", path, sheet(greeted=YES))) == ["/sheet/answers"]
+    assert eve.post(path, sheet(greeted=YES, solved=NO))["summary"]["score"] == 50
+
+
 def test_a_long_transcript_is_read_to_its_end(quality, model):
     quality.policy(
         scoring={"form": quality.form(group("A", question("solved", assistance={})), provider=model.provider())}

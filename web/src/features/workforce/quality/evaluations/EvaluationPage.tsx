@@ -36,6 +36,7 @@ function Loaded({ initial }: { initial: Evaluation }) {
         <Sheet
           groups={form.groups}
           sheet={sheet}
+          isAutomatic={summary.isAutomatic}
           below={(question) => (
             <AutomaticReason
               answers={automatic}

@@ -104,9 +104,13 @@ function Notice({ evaluation: { summary, history, canRespond } }: { evaluation: 
   }
   if (summary.isAutomatic && summary.state === "released") {
     const answered = summary.answered ?? 0;
+    const omitted = summary.omitted ?? 0;
     return (
       <Banner flush>
-        {t("coverage", { answered, count: answered + (summary.omitted ?? 0) })}{" "}
+        {t(answered < omitted && !summary.isFatal ? "lowCoverage" : "coverage", {
+          answered,
+          count: answered + omitted,
+        })}{" "}
         {canRespond ? t("respondToAutomatic") : summary.isWithheld && t("withheld")}
       </Banner>
     );
@@ -142,7 +146,9 @@ function History({ evaluation: { history, summary } }: { evaluation: Evaluation 
             <span>
               {author
                 ? t(`event.${action}`, { author, score: formatScore(score) })
-                : t("event.automatic", { score: formatScore(score) })}
+                : t(typeof score === "number" ? "event.automatic" : "event.automaticWithoutTotal", {
+                    score: formatScore(score),
+                  })}
             </span>
             <small className="muted">{formatDateTime(time)}</small>
             {comment && <p className="quality-comment">{comment}</p>}

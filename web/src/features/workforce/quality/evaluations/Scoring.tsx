@@ -5,8 +5,8 @@ import type { Evaluation, EvaluationAnswer, EvaluationQuestion, ScoreSheet } fro
 import { DraftBanner, DraftStatus, useDraft } from "../../../../shared/editing";
 import { Banner, Button, ConfirmDialog, Field, TextArea, toast } from "../../../../shared/ui";
 import type { PlayerHandle } from "../player/InteractionPlayer";
-import { formatScore, isAnswered, Sheet } from "../sheet/Sheet";
-import { questionsOf, scoresOf, visibleQuestions } from "../sheet/scoring";
+import { formatScore, Sheet } from "../sheet/Sheet";
+import { isAnswered, questionsOf, scoresOf, visibleQuestions } from "../sheet/scoring";
 import { Layout } from "./Layout";
 import { AutomaticReason, Suggestion } from "./Suggestion";
 import { t } from "./texts";
@@ -60,7 +60,7 @@ export function Scoring({ evaluation, onDone }: { evaluation: Evaluation; onDone
   const [showsProblems, setShowsProblems] = useState(false);
   const [isConfirming, setConfirming] = useState(false);
   const problems = problemsOf(evaluation, sheet);
-  const { total } = scoresOf(form.groups, sheet);
+  const { total } = scoresOf(form.groups, sheet, summary.isAutomatic);
   const step = summary.calibration ? "handIn" : summary.releasedAt ? "rescore" : "release";
 
   const answer = (question: string, given: EvaluationAnswer) =>
@@ -70,7 +70,7 @@ export function Scoring({ evaluation, onDone }: { evaluation: Evaluation; onDone
       flushSync(() => setShowsProblems(true));
       const first = document.querySelector('.quality-question[data-invalid="true"]');
       (first?.querySelector(":checked") ? first.querySelector("textarea") : first?.querySelector("input"))?.focus();
-    } else if (total === null) toast(t("nothingCounts"), "warning");
+    } else if (total === null) toast(t(summary.isAutomatic ? "tooFewAnswers" : "nothingCounts"), "warning");
     else setConfirming(true);
   };
   const release = async () => {
@@ -114,6 +114,7 @@ export function Scoring({ evaluation, onDone }: { evaluation: Evaluation; onDone
       <Sheet
         groups={form.groups}
         sheet={sheet}
+        isAutomatic={summary.isAutomatic}
         onAnswer={answer}
         problems={showsProblems ? problems : undefined}
         below={suggestionFor}

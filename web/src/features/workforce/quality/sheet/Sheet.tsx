@@ -9,18 +9,17 @@ import type {
 import { formatPercent } from "../../../../shared/text";
 import { Badge, Field, IconButton, TextArea } from "../../../../shared/ui";
 import { Choices } from "./Choices";
-import { scoresOf, visibleQuestions } from "./scoring";
+import { isAnswered, scoresOf, visibleQuestions } from "./scoring";
 import { t } from "./texts";
 import "./sheet.css";
 
 export const formatScore = (score?: number | null) => (typeof score === "number" ? formatPercent(score) : "–");
 
-export const isAnswered = (answer?: EvaluationAnswer) => typeof answer?.option === "number" || !!answer?.notApplicable;
-
 interface SheetProps {
   /** With all options and weights. */
   groups: readonly EvaluationGroup[];
   sheet: ScoreSheet;
+  isAutomatic?: boolean;
   /** Absent where the answers cannot be changed. */
   onAnswer?: (question: string, answer: EvaluationAnswer) => void;
   /** Messages by question. */
@@ -30,9 +29,9 @@ interface SheetProps {
 }
 
 /** A form's questions with their answers, below the running score. */
-export function Sheet({ groups, sheet, onAnswer, problems, below }: SheetProps) {
+export function Sheet({ groups, sheet, isAutomatic, onAnswer, problems, below }: SheetProps) {
   const visible = visibleQuestions(groups, sheet);
-  const scores = scoresOf(groups, sheet);
+  const scores = scoresOf(groups, sheet, isAutomatic);
   const answered = visible.filter(({ id }) => isAnswered(sheet.answers?.[id])).length;
   return (
     <div className="quality-sheet">

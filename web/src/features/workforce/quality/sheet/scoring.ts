@@ -1,5 +1,6 @@
 // The server's rules for a form, so that the preview and the running score need no request. Only its scores are stored.
 import type {
+  EvaluationAnswer,
   EvaluationGroup,
   EvaluationOption,
   EvaluationQuestion,
@@ -77,7 +78,19 @@ export function visibleQuestions(groups: Groups, { answers }: ScoreSheet): Evalu
   return [...visible.values()];
 }
 
-export function scoresOf(groups: Groups, sheet: ScoreSheet): EvaluationScores {
+export const isAnswered = (answer?: EvaluationAnswer) => typeof answer?.option === "number" || !!answer?.notApplicable;
+
+/** Whether half of the questions are answered. One is also open while that on which it depends has no answer. */
+function isCovered(groups: Groups, sheet: ScoreSheet): boolean {
+  const visible = visibleQuestions(groups, sheet);
+  const open = new Set(visible.filter(({ id }) => !isAnswered(sheet.answers?.[id])).map(({ id }) => id));
+  const answered = visible.length - open.size;
+  for (const { id, visibleIf } of questionsOf(groups)) if (visibleIf && open.has(visibleIf.question)) open.add(id);
+  return answered >= open.size;
+}
+
+/** An automatic score has no total from fewer than half of the questions, unless a fatal one has failed. */
+export function scoresOf(groups: Groups, sheet: ScoreSheet, isAutomatic = false): EvaluationScores {
   const counted = visibleQuestions(groups, sheet).flatMap((question) => {
     const possible = pointsOf(question);
     const points = possible[sheet.answers?.[question.id]?.option ?? -1];
@@ -97,5 +110,7 @@ export function scoresOf(groups: Groups, sheet: ScoreSheet): EvaluationScores {
   const weights = sum(scored.map(({ weight }) => weight));
   const mean = weights === 0 ? null : sum(scored.map(({ score, weight }) => (score ?? 0) * weight)) / weights;
   const isFatal = counted.some(({ question, points, least }) => question.fatal && points === least);
+  if (isAutomatic && !isFatal && !isCovered(groups, sheet))
+    return { total: null, critical: null, isFatal, groups: scored };
   return { total: isFatal ? 0 : mean, critical: share(({ critical }) => critical), isFatal, groups: scored };
 }
