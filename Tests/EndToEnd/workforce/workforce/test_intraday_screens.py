@@ -7,6 +7,8 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import assert_accessible
+from support.report_api import wait_for_totals
+from support.report_work import arrive
 
 pytestmark = pytest.mark.moves_clock
 
@@ -39,6 +41,22 @@ def test_a_quiet_morning_is_compared_with_its_forecast_and_reforecast(workforce,
     )
     page.get_by_role("link", name="Open forecast").click()
     expect(page.get_by_role("table", name="Manual changes")).to_contain_text("Contacts -50%Reforecast")
+
+
+def test_contacts_of_a_group_without_a_forecast_do_not_hide_a_quiet_day(workforce, centre, people):
+    day, back_office = workforce.today + timedelta(1), centre.queue("Back office")
+    chats = workforce.planning_group("Chats", mediaType="chat")
+    workforce.planning_group("Letters", mediaType="email", queue=back_office)
+    workforce.forecast({chats: lambda _, hour: 5 if 9 <= hour < 10 else 0}, workforce.week_of(day))
+    workforce.advance_to(workforce.at(day, "10:05"))
+    for queue, media, count in ((workforce.queue, "chat", 4), (back_office, "email", 16)):
+        for _ in range(count):
+            arrive(centre, queue, media)
+    wait_for_totals(workforce.supervisor.api, "queues", offered=20)
+    page = people.signed_in(workforce.supervisor, "/workforce/intraday")
+
+    expect(page.get_by_role("figure", name="Contacts so far")).to_contain_text("4-80% against a forecast of 20")
+    expect(page.get_by_text("Letters has no forecast, so its 16 contacts are left out")).to_be_visible()
 
 
 def test_a_late_agent_is_seen_live_and_then_in_the_history(workforce, centre, people):

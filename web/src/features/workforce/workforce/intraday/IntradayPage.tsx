@@ -17,7 +17,7 @@ import {
   WhenLoaded,
 } from "../../../../shared/ui";
 import { GroupChooser, Stepper } from "../filters";
-import { todayIn } from "../quarters";
+import { sum, todayIn } from "../quarters";
 import { t as area } from "../texts";
 import { UnitPage } from "../unit";
 import { DayCharts, DayTiles } from "./DayFigures";
@@ -148,7 +148,11 @@ function Figures({
   if (groups.length === 0)
     return <EmptyState icon={groupIcon} title={t("noGroups")} description={t("noGroupsAbout")} />;
   const day = dayOf(intraday, groups);
-  const missing = [!intraday.forecast && t("noForecast"), !intraday.schedule && t("noSchedule")].filter(Boolean);
+  const missing = [
+    !intraday.forecast && t("noForecast"),
+    !intraday.schedule && t("noSchedule"),
+    ...day.leftOut.map(({ name, offered }) => t("leftOut", { name, count: sum(offered) })),
+  ].filter(Boolean);
   return (
     <>
       {missing.length > 0 && <Banner>{missing.join(" ")}</Banner>}

@@ -3,19 +3,12 @@ import { addGroups, clockOf, quarterMs, workSeconds } from "../quarters";
 
 /** Adds up the day of some planning groups. */
 export function dayOf({ startsAt, now, timeZone }: Intraday, groups: readonly IntradayGroup[]) {
-  const add = (
-    name:
-      | "forecast"
-      | "required"
-      | "scheduled"
-      | "onQueue"
-      | "offered"
-      | "handled"
-      | "handleSeconds"
-      | "rated"
-      | "inTarget",
-  ) => addGroups(groups, (group) => group[name]);
+  const add = (name: "forecast" | "required" | "scheduled" | "onQueue" | "rated" | "inTarget") =>
+    addGroups(groups, (group) => group[name]);
   const forecast = add("forecast");
+  const isForecast = (group: IntradayGroup) => group.forecast.some((contacts) => contacts > 0);
+  const compared = groups.some(isForecast) ? groups.filter(isForecast) : groups;
+  const addCompared = (name: "offered" | "handled" | "handleSeconds") => addGroups(compared, (group) => group[name]);
   const goals = new Set(groups.map(({ goalPercent }) => goalPercent));
   return {
     times: clockOf(startsAt, forecast.length, timeZone)
@@ -30,9 +23,11 @@ export function dayOf({ startsAt, now, timeZone }: Intraday, groups: readonly In
     required: add("required"),
     scheduled: add("scheduled"),
     onQueue: add("onQueue"),
-    offered: add("offered"),
-    handled: add("handled"),
-    work: add("handleSeconds"),
+    offered: addCompared("offered"),
+    handled: addCompared("handled"),
+    work: addCompared("handleSeconds"),
+    /** The groups whose contacts are left out, because only others have a forecast to compare them with. */
+    leftOut: groups.filter((group) => !compared.includes(group) && group.offered.some((contacts) => contacts > 0)),
     rated: add("rated"),
     inTarget: add("inTarget"),
   };

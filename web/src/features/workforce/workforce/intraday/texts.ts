@@ -52,6 +52,10 @@ export const t = defineTexts({
   noGroupsAbout: "The overview leads you through the setup.",
   noForecast: "No forecast covers this day.",
   noSchedule: "No published schedule covers this day.",
+  leftOut: {
+    one: "{name} has no forecast, so its 1 contact is left out of the contacts and the handle time.",
+    other: "{name} has no forecast, so its {count} contacts are left out of the contacts and the handle time.",
+  },
   contacts: "Contacts",
   contactsSoFar: "Contacts so far",
   handleTime: "Handle time",
