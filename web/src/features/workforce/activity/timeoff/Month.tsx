@@ -22,11 +22,11 @@ const tones: Record<Status, Tone> = {
 const firstOf = (date: string) => `${date.slice(0, 7)}-01`;
 
 /** A day is full when it has no room for a whole day off, or when others already wait for it. */
-function statusOf(day: TimeOffDay, minutes: number, own?: TimeOffRequest): Status {
+function statusOf(day: TimeOffDay, own?: TimeOffRequest): Status {
   if (own && own.state !== "denied" && own.state !== "cancelled") return own.state;
   if (!day.isWorkday) return "free";
   const limit = day.limitMinutes ?? Number.POSITIVE_INFINITY;
-  if (day.waiting > 0 || day.approvedMinutes + minutes > limit) return "full";
+  if (day.waiting > 0 || day.approvedMinutes + day.minutes > limit) return "full";
   return day.approvedMinutes >= limit / 2 ? "filling" : "open";
 }
 
@@ -53,7 +53,7 @@ export function Month({ schedule: { today, weekStart }, code, requests, chosen, 
   const cell = (day: TimeOffDay, index: number) => {
     const { date, limitMinutes, approvedMinutes, waiting } = day;
     const own = requests.find(({ dates }) => dates.includes(date));
-    const status = statusOf(day, code.minutes, own);
+    const status = statusOf(day, own);
     const isPast = date < today;
     const label = [
       formatDayAs(date, { weekday: "long", day: "numeric", month: "long" }),

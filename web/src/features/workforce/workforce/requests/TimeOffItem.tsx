@@ -15,6 +15,7 @@ import {
   toast,
   toastError,
 } from "../../../../shared/ui";
+import { sum } from "../quarters";
 import { minute } from "../schedules/clock";
 import { formatHours, formatTimes } from "../schedules/format";
 import { ReasonDialog } from "./ReasonDialog";
@@ -45,7 +46,7 @@ interface TimeOffItemProps {
 }
 
 export function TimeOffItem({ request, teams, codes, onEdit, onChange }: TimeOffItemProps) {
-  const { agentName, dates, minutes, state, position, decidedBy, note, reason } = request;
+  const { agentName, dates, dayMinutes, state, position, decidedBy, note, reason } = request;
   const { permissions } = useSession();
   const mayDecide = permissions.includes("timeOff.administer");
   const [asking, setAsking] = useState<"deny" | "cancel" | "delete">();
@@ -75,7 +76,7 @@ export function TimeOffItem({ request, teams, codes, onEdit, onChange }: TimeOff
         <p className="muted">
           {t("details", {
             code: nameOf(codes, request.code),
-            hours: formatHours(dates.length * minutes * minute),
+            hours: formatHours(sum(dayMinutes) * minute),
             date: formatDate(request.createdAt),
           })}
         </p>

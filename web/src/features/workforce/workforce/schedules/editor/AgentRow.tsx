@@ -3,6 +3,8 @@ import { memo } from "react";
 import type { AgentShifts, ScheduleWarning } from "../../../../../shared/api/generated";
 import { formatDay, useServerText } from "../../../../../shared/text";
 import { Button, Popover } from "../../../../../shared/ui";
+import { sum } from "../../quarters";
+import { minute } from "../clock";
 import { formatHours } from "../format";
 import { usePlanning } from "../planning";
 import { paidTime } from "./describe";
@@ -23,8 +25,9 @@ interface AgentRowProps {
 
 export const AgentRow = memo(({ row, dates, day, currentDate, currentBlock }: AgentRowProps) => {
   const planning = usePlanning();
-  const worked = row.shifts.filter(({ date }) => dates.includes(date));
-  const paid = worked.reduce((sum, shift) => sum + paidTime(shift, planning), 0);
+  const worked = row.shifts.filter(({ date }) => dates.includes(date) && !row.daysOff.includes(date));
+  const taken = row.paidDaysOff.filter((_, index) => dates.includes(row.daysOff[index] ?? ""));
+  const paid = sum(worked.map((shift) => paidTime(shift, planning))) + sum(taken) * minute;
   return (
     <tr className="schedule-agent">
       <th scope="row">
