@@ -496,6 +496,8 @@ mailboxes:
     name: Fernway help
     division: shop
     address: help@fernway.example
+    # This host stands for the sample's own server, which delivers nothing and shows each email at /demo/mail.
+    smtp: {host: sample}
     routing:
       queue: shop-support
       keywordRules: [{keywords: [refund, return], category: Returns, skills: [{skill: returns}]}]

@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.fixtures import own_stack
+from support.mail_page import MailPage
 from support.phone_page import agent_with_browser_phone, browser_that_plays
 from support.processes import ROOT
 from support.telephony.tones import Tone
@@ -48,3 +49,10 @@ def test_a_chat_a_call_and_a_mail_reach_the_samples_agent(stack, people):
     subprocess.run(["sh", "-c", command.replace("2525", str(stack.smtp_port))], check=True)
     alex.accept_offer()
     expect(alex.conversation).to_contain_text("When will it arrive?")
+    MailPage(alex).send("It arrives on Friday.")
+
+    [path] = re.findall(r"<http://127.0.0.1:8080(/demo/mail)>", (ROOT / "README.md").read_text())
+    alex.page.goto(path)
+    reply = alex.page.locator("section", has_text="Re: My tent")
+    expect(reply).to_contain_text("kim@example.org")
+    expect(reply).to_contain_text("It arrives on Friday.")

@@ -1,17 +1,13 @@
 // The record page of the sample's CRM: /demo/crm?contact=c-1001, or /demo/crm?lead=kim@example.com.
 
+import { element } from "./element";
+
 type Fields = Record<string, string | undefined>;
 type Contact = Fields & { name: string; orders: Fields[]; cases: Fields[] };
 
 /** A lead is sent in the background, so it can arrive after this page has opened. */
 const leadRetries = 20;
 const leadRetryMs = 500;
-
-function element(tag: string, ...children: (Node | string)[]): HTMLElement {
-  const created = document.createElement(tag);
-  created.append(...children);
-  return created;
-}
 
 function table(title: string, rows: Fields[], columns: Record<string, string>): HTMLElement {
   const line = (tag: string, cells: string[]) => element("tr", ...cells.map((cell) => element(tag, cell)));
@@ -67,5 +63,3 @@ async function show(): Promise<void> {
 // An agent returns to this tab after a script has created a case.
 document.addEventListener("visibilitychange", () => document.hidden || show());
 void show();
-
-export {};
