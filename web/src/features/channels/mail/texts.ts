@@ -41,6 +41,7 @@ export const t = defineTexts({
   "action.reply": "Reply",
   "action.replyAll": "Reply all",
   "action.forward": "Forward",
+  leftOut: "This reply leaves out {addresses}.",
   copies: "Cc, Bcc, Subject",
   addressesFor: "Addresses for {field}",
   collapse: "Collapse the composer",

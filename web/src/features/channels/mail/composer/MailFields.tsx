@@ -5,22 +5,28 @@ import { useEffect, useState } from "react";
 import { errorMessage } from "../../../../shared/api";
 import type { MailOptions } from "../../../../shared/api/generated";
 import type { ChannelComposerProps } from "../../../../shared/channels";
+import { formatList } from "../../../../shared/text";
 import { Banner, Button, IconButton, Select } from "../../../../shared/ui";
 import { t } from "../texts";
 import { defaultTarget, useMailDefaults } from "../useMail";
 import { AddressField } from "./AddressField";
 import { ReturnedMail } from "./ReturnedMail";
+import { missingFrom } from "./recipients";
 import { type Action, actions, responding } from "./responding";
 import { openComposer, useComposerSize } from "./size";
 import { useServerDraft } from "./useServerDraft";
 import "./MailFields.css";
 
-/** The action, recipients and subject of the next mail. The draft holds only the fields that the agent has changed. */
+/**
+ * The action, recipients and subject of the next mail. The draft holds only the fields that the agent has changed. By
+ * default a reply goes to everybody in the customer's mail.
+ */
 export function MailFields(props: ChannelComposerProps) {
   const { conversation, channel, draft, onChange } = props;
   const { options } = draft;
-  const action = options?.mail?.action ?? "reply";
   const { data, error, reload } = useMailDefaults(props);
+  const others = data?.headings.find((each) => each.action === "replyAll")?.cc ?? [];
+  const action = options?.mail?.action ?? (others.length > 0 ? "replyAll" : "reply");
   const usual = data?.headings.find((each) => each.action === action);
   const [showsAll, setShowsAll] = useState(false);
   const change = (mail: Partial<MailOptions>) =>
@@ -31,6 +37,8 @@ export function MailFields(props: ChannelComposerProps) {
     const edit = (edited: string[]) => change({ [field]: edited });
     return isShown && <AddressField {...{ conversation, channel }} label={t(field)} addresses={list} onChange={edit} />;
   };
+  const recipients = (["to", "cc", "bcc"] as const).flatMap((field) => options?.mail?.[field] ?? usual?.[field] ?? []);
+  const dropped = action === "forward" ? [] : missingFrom(recipients, others);
   const subject = options?.mail?.subject ?? usual?.subject ?? "";
   // A reply has the subject of the mail above it.
   const isNewSubject = (data && !data.inReplyTo) || action === "forward" || typeof options?.mail?.subject === "string";
@@ -39,13 +47,16 @@ export function MailFields(props: ChannelComposerProps) {
   const newest = defaultTarget(channel);
   const isStarted = draft.reply !== "" || draft.attachments.length > 0;
   useEffect(() => {
-    if (!isStarted || !newest || options?.inReplyTo || props.isEditedElsewhere()) return;
-    onChange({ options: { ...options, inReplyTo: newest } });
+    const inReplyTo = options?.inReplyTo ?? newest;
+    const isSettled = options?.inReplyTo && action === (options.mail?.action ?? "reply");
+    if (!isStarted || !inReplyTo || isSettled || props.isEditedElsewhere()) return;
+    const mail = action === "replyAll" ? { ...options?.mail, action } : options?.mail;
+    onChange({ options: { ...options, inReplyTo, mail } });
   });
 
   return (
     <>
-      <Controls {...props} />
+      <Controls {...props} action={action} />
       <div className="mail-fields">
         <ReturnedMail {...props} />
         {action !== "forward" && <ThirdPartyNotice {...props} />}
@@ -82,13 +93,14 @@ export function MailFields(props: ChannelComposerProps) {
             {t("copies")}
           </Button>
         </div>
+        {dropped.length > 0 && <p className="muted">{t("leftOut", { addresses: formatList(dropped) })}</p>}
       </div>
     </>
   );
 }
 
 /** The state of the draft, the action and the composer's size, beside the composer's tabs. */
-function Controls(props: ChannelComposerProps) {
+function Controls({ action: chosen, ...props }: ChannelComposerProps & { action: Action }) {
   const { conversation, channel, draft, onChange } = props;
   const { options } = draft;
   const [size, setSize] = useComposerSize(conversation);
@@ -105,7 +117,7 @@ function Controls(props: ChannelComposerProps) {
       {!isCollapsed && (defaultTarget(channel) || options?.inReplyTo) && (
         <Select
           aria-label={t("action")}
-          value={options?.mail?.action ?? "reply"}
+          value={chosen}
           onChange={({ target }) => choose(actions[target.selectedIndex])}
         >
           {actions.map((each) => (

@@ -42,9 +42,12 @@ export function planReply(channel: ConversationChannel, chosen: ReplyOptions = {
 
 /** Returns why no free text can be sent now. */
 export function replyBlock(channel: ConversationChannel, { windowEndsAt }: ReplyPlan, now: number): string | undefined {
+  const { mediaType, capabilities } = channel.account;
+  // A mailbox that can send can also start a conversation.
+  if (mediaType === "email" && capabilities.initiation === "never") return t("noOutgoingServer");
   if (channel.optedOut) return t("optedOut");
   if (windowEndsAt === undefined || now < windowEndsAt) return undefined;
-  const { templates, windowHours } = channel.account.capabilities;
+  const { templates, windowHours } = capabilities;
   return t(templates ? "onlyTemplates" : "windowClosed", { hours: windowHours ?? 0 });
 }
 

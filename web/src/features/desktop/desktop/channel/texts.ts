@@ -20,6 +20,7 @@ export const t = defineTexts({
   notLoaded: "The channel's settings have not been loaded yet, so the reply was not sent. Try again.",
   loadFailed: "Replies cannot be sent at the moment. {reason}",
   tryAgain: "Try again",
+  noOutgoingServer: "This mailbox cannot send, because it has no outgoing server. Ask an administrator to add one.",
   optedOut: "The customer has opted out of messages on this channel. Nothing can be sent until they opt in again.",
   windowOpen: "The reply window closes {time}.",
   windowClosed: "The customer has not written in the last {hours} hours. You can reply when they write again.",

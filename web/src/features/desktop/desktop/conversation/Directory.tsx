@@ -15,6 +15,8 @@ import type { Target } from "./commands";
 export interface DirectoryItem extends PickItem {
   target: Target | { number: string };
   isReachable: boolean;
+  /** A queue in which no other agent takes offers. */
+  isUnstaffed?: boolean;
 }
 
 const refreshMs = 5000;
@@ -90,7 +92,7 @@ export function Directory({ conversation, needsRoom, takesNumbers, onPick }: Dir
   );
 }
 
-/** Agents who take offers come first, then queues, then the other agents. */
+/** Agents who take offers come first, then queues, those with agents first, then the other agents. */
 function listItems({ queues, agents }: TransferTargets, needsRoom: boolean): DirectoryItem[] {
   const people = agents.map((agent): DirectoryItem => {
     const { label, tone } = describeStatus(agent);
@@ -107,7 +109,7 @@ function listItems({ queues, agents }: TransferTargets, needsRoom: boolean): Dir
     };
   });
   const queueItems = queues.map(
-    ({ id, name, waiting }): DirectoryItem => ({
+    ({ id, name, waiting, agentsOnQueue }): DirectoryItem => ({
       id: `queue/${id}`,
       label: name,
       group: t("queues"),
@@ -116,10 +118,18 @@ function listItems({ queues, agents }: TransferTargets, needsRoom: boolean): Dir
           <Icon icon={queueIcon} size={12} />
         </span>
       ),
-      trailing: <Badge tone={waiting > 0 ? "warning" : "neutral"}>{t("countWaiting", { count: waiting })}</Badge>,
+      trailing: (
+        <span className="row">
+          {agentsOnQueue === 0 && <Badge tone="danger">{t("nobodyOnQueue")}</Badge>}
+          {!!agentsOnQueue && <Badge tone="success">{t("countOnQueue", { count: agentsOnQueue })}</Badge>}
+          <Badge tone={waiting > 0 ? "warning" : "neutral"}>{t("countWaiting", { count: waiting })}</Badge>
+        </span>
+      ),
       target: { queue: id },
       isReachable: true,
+      isUnstaffed: agentsOnQueue === 0,
     }),
   );
+  queueItems.sort((one, other) => Number(one.isUnstaffed) - Number(other.isUnstaffed));
   return [...people.filter((item) => item.isReachable), ...queueItems, ...people.filter((item) => !item.isReachable)];
 }

@@ -7,6 +7,7 @@ import type { Work } from "../model/work";
 import { useDesktop } from "../state/context";
 import { t } from "../texts";
 import { commandsFor } from "./commands";
+import { NoReplyWarning } from "./NoReplyWarning";
 import { ReplyPreview, useUnsentReply } from "./ReplyPreview";
 
 /** Confirms the end of a conversation, and asks what to do with an unsent reply. */
@@ -29,7 +30,13 @@ export function EndDialog({ work, onClose }: { work: Work; onClose: () => void }
   const title = titleOf(work.data);
   const description = work.data.channel ? channelText("endHint", { title }) : t("endHint", { title });
   const dialog = { title: t("endQuestion"), description, onClose: cancel };
-  if (!reply) return <ConfirmDialog {...dialog} confirmLabel={t("command.end")} onConfirm={commands.end} />;
+  if (!reply) {
+    return (
+      <ConfirmDialog {...dialog} confirmLabel={t("command.end")} onConfirm={commands.end}>
+        <NoReplyWarning work={work} />
+      </ConfirmDialog>
+    );
+  }
   // Neither choice can be undone, so a habitual Enter makes neither.
   const footer = (
     <>

@@ -67,6 +67,7 @@ export function HandOverDialog({ work, kind, onClose }: HandOverProps) {
       {chosen ? (
         <Form id={formId} error={isNumber ? undefined : submit.error} onSubmit={() => submit.run(chosen)}>
           <PickedItem item={chosen} />
+          {chosen.isUnstaffed && <Banner tone="warning">{t("unstaffedQueue", { name: chosen.label })}</Banner>}
           {isNumber ? (
             submit.error !== undefined && (
               <Banner tone="danger">{submit.fieldErrors["/number"] ?? errorMessage(submit.error)}</Banner>

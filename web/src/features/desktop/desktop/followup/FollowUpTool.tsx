@@ -5,6 +5,7 @@ import endIcon from "icons/check2-circle.svg";
 import { useState } from "react";
 import { Checkbox, type Command, ConfirmDialog, toast, useCommands, useRunOnce } from "../../../../shared/ui";
 import { commandsFor } from "../conversation/commands";
+import { NoReplyWarning } from "../conversation/NoReplyWarning";
 import { ReplyPreview, useUnsentReply } from "../conversation/ReplyPreview";
 import type { Work } from "../model/work";
 import { moveOn } from "../navigation";
@@ -68,7 +69,9 @@ export function FollowUpTool({ work }: { work: Work }) {
           confirmLabel={t("end")}
           onConfirm={commandsFor(desktop, work).end}
           onClose={close}
-        />
+        >
+          <NoReplyWarning work={work} />
+        </ConfirmDialog>
       )}
     </>
   );

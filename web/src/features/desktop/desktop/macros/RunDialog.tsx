@@ -1,6 +1,7 @@
 import { type KeyboardEvent, useState } from "react";
 import { formatDateTime } from "../../../../shared/text";
 import { Badge, Banner, Button, Checkbox, Dialog, Field, TextArea } from "../../../../shared/ui";
+import { NoReplyWarning } from "../conversation/NoReplyWarning";
 import { maxTextLength } from "../model/outgoing";
 import { hasReply } from "../model/unsent";
 import type { Work } from "../model/work";
@@ -46,11 +47,13 @@ export function RunDialog({ work, run }: { work: Work; run: MacroRun }) {
     </>
   );
   const account = { done: steps.filter(({ isDone }) => isDone).length, count: steps.length };
+  const isToCome = (type: Step["type"]) => steps.some((step) => step.type === type && isPending(step));
   return (
     <Dialog title={run.name} description={run.description} footer={footer} onClose={close}>
       <div className="stack">
         {startedAt && !isRunning && <Banner tone="warning">{t("account", account)}</Banner>}
         {hasReply(draft) && steps.some((step) => isPending(step) && leaves(step)) && <Banner>{t("draftStays")}</Banner>}
+        {isToCome("end") && !isToCome("reply") && <NoReplyWarning work={work} />}
         <ol className="macro-steps" aria-label={t("steps")} onKeyDown={startOnModEnter}>
           {steps.map((step, index) => (
             <StepRow
