@@ -147,11 +147,12 @@ def test_CE16_check_14_the_queue_view_has_the_average_wait_and_handle_time(stack
         until(lambda: centre.offers(agent.user), "the offer")
         stack.advance(seconds=wait)
         agent.accept()
+        agent.reply("It ships today.")
         stack.advance(seconds=work)
         agent.end()
         conversation = centre.conversation(agent.conversation)
         [segment] = conversation["segments"]
-        waits.append(seconds(conversation["createdAt"], segment["connectedAt"]))
+        waits.append(seconds(conversation["createdAt"], agent.messages()[-1]["time"]))
         handling.append(seconds(segment["connectedAt"], segment["endedAt"]))
 
     supervisor = centre.user("Sue Park", ["supervisor"]).api

@@ -17,6 +17,7 @@ def test_an_agent_reopens_what_they_handled_and_continues_the_thread(centre, mai
     ann = serve(mailbox, question := mailbox.compose(ZOE, "Where is my parcel?"))
     bob = centre.agent("Bob Ray", centre.queue())
     assert "open already" in refused(ann.user.api.request("POST", f"{ann.path}/reopen"), 409)["detail"]
+    ann.reply("It has shipped.")
     ann.end()
     ann.user.go_off_queue()
     assert bob.api.request("POST", f"{ann.path}/reopen").status_code in (403, 404)
@@ -25,7 +26,7 @@ def test_an_agent_reopens_what_they_handled_and_continues_the_thread(centre, mai
 
     until_equal(lambda: standing(centre, ann.conversation), ("connected", ann.user.id, "reopened"))
     ann.reply("I forgot your voucher.")
-    assert mailbox.expect(1)[0]["In-Reply-To"] == question["Message-ID"]
+    assert mailbox.expect(2)[1]["In-Reply-To"] == question["Message-ID"]
     ann.end()
     supervisor = centre.user("Sue Park", ["supervisor"]).api
     wait_for_totals(supervisor, "queues", offered=1, answered=1, handled=2, handledAgain=1)

@@ -37,6 +37,7 @@ def test_a_snooze_frees_the_agent_and_returns_to_the_owner_as_the_same_contact(s
     assert until(lambda: centre.offers(ann.user), "the offer to the owner")[0]["followUp"]
     assert ann.accept() == snoozed["id"] and snoozed_of(ann.user) == []
     assert standing(centre, ann.conversation) == ("connected", ann.user.id, "due")
+    ann.reply("It has shipped.")
     ann.end()
     first, second = centre.conversation(ann.conversation)["segments"]
     assert (first["state"], second["state"]) == ("completed", "wrapUp")

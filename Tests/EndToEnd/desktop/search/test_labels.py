@@ -59,7 +59,7 @@ def test_a_refused_change_of_labels_changes_nothing(centre, other_centre, qualit
 def test_reports_and_exports_filter_and_group_by_label(centre, quality):
     sue = centre.user("Sue", ["supervisor"]).api
     refund, urgent = label(centre, "Refund"), label(centre, "Urgent")
-    both, one, _ = (quality.play() for _ in range(3))
+    both, one, _ = (quality.play("Hello", "Agent: Hi") for _ in range(3))
     change_labels(sue, both, add=[refund, urgent])
     change_labels(sue, one, add=[refund])
     wait_for_totals(sue, "queues", answered=3)
@@ -85,7 +85,7 @@ def test_reports_and_exports_filter_and_group_by_label(centre, quality):
 
 def test_a_label_keeps_its_figures_after_an_erasure_until_it_is_deleted(centre, other_centre, quality):
     sue, maya = centre.user("Sue", ["supervisor"]).api, centre.customer("Maya Chen")
-    id, refund = quality.play(), label(centre, "Refund")
+    id, refund = quality.play("Hello", "Agent: Hi"), label(centre, "Refund")
     centre.admin.put(f"/conversations/{id}/customer", {"customer": maya})
     change_labels(sue, id, add=[refund])
     wait_for_totals(sue, "queues", answered=1)

@@ -15,9 +15,11 @@ def listed(user, **query):
 
 def test_figures_and_lists_follow_media_type_and_division(centre, other_centre, sue, enqueue):
     chat = centre.chat()
+    chat.reply("How can I help?")
     chat.agent.go_off_queue()
     oldest, urgent = enqueue(chat.queue, mediaType="message"), enqueue(chat.queue, priority=100)
 
+    until_equal(lambda: sue.api.get("/statistics", queue=chat.queue)["items"][0]["answered"], 1)
     [queue] = sue.api.get("/wallboard", queue=chat.queue)["queues"]
     assert load(queue) == (2, 1, 0)
     assert itemgetter("offered", "answered")(queue["statistics"]) == (3, 1)

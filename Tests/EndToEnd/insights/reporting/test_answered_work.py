@@ -1,0 +1,105 @@
+"""What counts as offered and answered, in the live statistics and in reports alike."""
+
+import pytest
+
+from support.api import pointers
+from support.follow_ups import later
+from support.mail_replies import ZOE, orders_mailbox, serve
+from support.notifications import Notification, signing_mailbox
+from support.report_api import figures, report, wait_for_totals
+from support.report_work import arrive, finish, working_agent
+from support.waiting import until_equal
+
+mailbox = orders_mailbox()
+
+
+@pytest.fixture
+def sue(centre):
+    return centre.user("Sue Park", ["supervisor"]).api
+
+
+def expect_figures(sue, **expected):
+    def live():
+        [row] = sue.get("/statistics")["items"]
+        return {name: row.get(name) for name in expected}
+
+    until_equal(live, expected)
+    wait_for_totals(sue, "queues", **expected)
+
+
+def test_a_mail_that_ends_without_a_reply_is_not_answered(centre, mailbox, sue):
+    agent = serve(mailbox)
+    agent.reply("Where is it?", mail={"action": "forward", "to": ["depot@carrier.example"]})
+    agent.end()
+
+    expect_figures(sue, offered=1, answered=0, leftQueue=1, abandoned=0, serviceLevel=0)
+    wait_for_totals(sue, "queues", notReplied=1)
+    wait_for_totals(sue, "agents", accepted=1, responses=0)
+    wait_for_totals(sue, "sources", accepted=1)
+    timeline = sue.get(f"/reports/interactions/{agent.conversation}")["timeline"]
+    assert "notReplied" in [event["type"] for event in timeline]
+
+
+def test_a_mail_is_answered_by_its_first_reply_also_after_a_snooze(centre, mailbox, sue):
+    agent = serve(mailbox)
+    agent.user.api.post(f"{agent.path}/snooze", {"until": later(agent.user, minutes=30)})
+    centre.wait_for_state(agent.conversation, "snoozed")
+    wait_for_totals(sue, "agents", accepted=1, handled=1)
+    expect_figures(sue, offered=1, answered=0, leftQueue=0)
+
+    agent.user.api.post(f"{agent.path}/wake")
+    centre.wait_for_state(agent.conversation, "connected")
+    for text in ("It ships today.", "It has shipped."):
+        agent.reply(text)
+    agent.end()
+
+    expect_figures(sue, offered=1, answered=1, leftQueue=1, handled=2, serviceLevel=1)
+    wait_for_totals(sue, "queues", notReplied=0)
+
+
+def test_a_chat_that_is_passed_to_a_colleague_enters_its_queue_once(centre, sue):
+    chat = centre.chat()
+    ben = working_agent(centre, "Ben", chat.queue)
+    chat.agent.api.post(f"{chat.path}/transfer", {"agent": ben.id})
+    centre.accept(ben)
+    wait_for_totals(sue, "agents", alerted=2, accepted=2)
+    expect_figures(sue, offered=1, answered=0, leftQueue=0)
+
+    ben.api.post(f"{chat.path}/messages", {"text": "How can I help?"})
+    finish(centre, ben, chat.id)
+
+    expect_figures(sue, offered=1, answered=1, leftQueue=1, transfers=1, handled=2)
+    assert sue.get("/statistics", groupBy="agent", agent=ben.id)["items"][0]["answered"] == 1
+
+
+def test_a_consulted_colleague_takes_over_without_a_new_entry(centre, sue):
+    queue = centre.queue()
+    ann = working_agent(centre, "Ann", queue)
+    path = f"/conversations/{(call := arrive(centre, queue))}"
+    centre.accept(ann)
+    ben = working_agent(centre, "Ben", queue)
+    ann.api.post(f"{path}/consult", {"agent": ben.id})
+    until_equal(lambda: len(centre.offers(ben)), 1)
+    ben.api.post(f"/offers/{centre.offers(ben)[0]['offerId']}/accept")
+    until_equal(lambda: ann.api.request("POST", f"{path}/consult/complete").is_success, True)
+    until_equal(lambda: centre.conversation(call).get("owner"), ben.id)
+    finish(centre, ben, call)
+
+    wait_for_totals(sue, "agents", accepted=2, handled=2)
+    expect_figures(sue, offered=1, answered=1, leftQueue=1, transfers=1)
+
+
+def test_only_an_agent_can_mark_a_message_as_a_forward(centre):
+    path = f"/conversations/{arrive(centre, centre.queue())}/messages"
+    assert pointers(centre.integration.request("POST", path, {"text": "Hello", "forward": True})) == ["/forward"]
+
+
+def test_a_message_that_the_centre_starts_is_no_conversation_until_the_customer_replies(centre, sue):
+    with signing_mailbox(centre, centre.queue()) as mail:
+        Notification(mail, ZOE).expect_accepted()
+        wait_for_totals(sue, "channels", automaticMessages=1, conversations=0)
+        assert figures(sue, "outcomes", "ended") == {}
+        assert "automaticMessages" in report(sue, "channels")["totals"]
+
+        mail.send(ZOE, "Tell me more", answering=mail.expect(1)[0])
+        wait_for_totals(sue, "channels", messagesReceived=1, conversations=1)
