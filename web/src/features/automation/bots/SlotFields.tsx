@@ -64,6 +64,7 @@ export function SlotFields({ at, hasDescription, isAsked }: SlotProps) {
         label={t("sensitive")}
         hint={t(isAsked ? "sensitiveHint" : "service.sensitiveHint")}
       />
+      {isAsked && <FlagField at={`${at}/optional`} label={t("optionalSlot")} hint={t("optionalSlotHint")} />}
     </div>
   );
 }

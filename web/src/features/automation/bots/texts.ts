@@ -84,6 +84,8 @@ export const t = defineTexts({
   formatsHint: "# is a digit, @ a letter, * either. Separate formats by commas.",
   cues: "Cue words",
   cuesHint: "Words before the value, such as “from”. Separate them by commas.",
+  optionalSlot: "Optional",
+  optionalSlotHint: "The bot goes on if the customer refuses or lacks it. Otherwise it hands over.",
   sensitive: "Sensitive",
   sensitiveHint: "Masked everywhere. Only data actions get the value.",
   completion: "When the slots are filled",
@@ -308,12 +310,11 @@ export const t = defineTexts({
   "starter.hours.examples":
     "When are you open?|What are your opening hours?|What time do you close today?|Are you open on Sunday?|" +
     "When can I reach you?|What time do you open?",
-  "starter.hours.reply": "We are open Monday to Friday, from 9:00 to 17:00.",
   "starter.order": "Track an order",
   "starter.order.examples":
     "Where is my order?|I want to track my order|My parcel has not arrived|When will my order be delivered?|" +
     "Has my order been shipped?|Track my parcel",
-  "starter.order.prompt": "What is your order number? It looks like ORD-123456.",
+  "starter.order.prompt": "What is your order number?",
   "starter.none.examples": "Tell me a joke|What is the weather like?|Who won the game last night?",
   importExamples: "Import examples",
   importHint: "One sentence in each row, with its intent in another column. Intents that the bot lacks are added.",

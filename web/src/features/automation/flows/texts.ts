@@ -228,7 +228,7 @@ export const t = defineTexts({
   // Flows for calls
   startForCalls: "Or from a flow for calls",
   "starter.phoneMenu": "Phone menu",
-  "starter.phoneMenu.hint": "Callers press a key for information, voicemail or an agent.",
+  "starter.phoneMenu.hint": "Callers press a key for a callback, voicemail or an agent.",
   "starter.identify": "Identify and verify callers",
   "starter.identify.hint": "By phone or account number, then a PIN. Needs data actions.",
   "starter.payment": "Card payment",

@@ -32,13 +32,14 @@ const phoneMenu: Step[] = [
     type: "menu",
     text: "How can we help?",
     options: [
-      { label: "Our opening hours", next: "opening-hours" },
+      { label: "A callback", next: "book-call" },
       { label: "Voicemail", next: "take-message" },
       { label: "An agent", next: "hand-over" },
     ],
     invalid: "hand-over",
   },
-  { id: "opening-hours", type: "say", text: "We are open from nine to five, Monday to Friday.", next: "main-menu" },
+  { id: "book-call", type: "callback", number: "{{customer.phone}}", failure: "hand-over" },
+  { id: "booked", type: "say", text: "We will call you back.", next: "goodbye" },
   { id: "take-message", type: "voicemail", failure: "hand-over" },
   ...goodbye,
   ...toAgent,
@@ -81,7 +82,7 @@ const voicebot: Step[] = [
 ];
 
 const outbound: Step[] = [
-  { id: "message", type: "say", text: "Hello, this is a reminder of your appointment tomorrow." },
+  { id: "message", type: "say", text: "Hello, this is an automated call.", note: "Add who calls, and why." },
   {
     id: "keys",
     type: "menu",

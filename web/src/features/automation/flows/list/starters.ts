@@ -21,12 +21,14 @@ const menu: Step[] = [
     type: "menu",
     text: "How can we help?",
     options: [
-      { label: "Returns", next: "answer" },
+      { label: "Are you open now?", next: "hours" },
       { label: "Something else", next: "hand-over" },
     ],
     invalid: "hand-over",
   },
-  { id: "answer", type: "say", text: "You can return any item within 30 days." },
+  { id: "hours", type: "hours", closed: "closed", failure: "hand-over" },
+  { id: "answer", type: "say", text: "Yes, we are open now.", next: "helped" },
+  { id: "closed", type: "say", text: "We are closed at the moment." },
   {
     id: "helped",
     type: "menu",
