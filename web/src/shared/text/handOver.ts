@@ -7,6 +7,7 @@ const t = defineTexts({
   answerRejected: "The customer said that the bot's answer did not help.",
   invalidAnswer: "The bot could not use the customer's answers.",
   valueUnknown: "The customer did not know a value that the bot asked for.",
+  valueRefused: "The customer did not want to give a value that the bot asked for.",
   notConfirmed: "The customer neither confirmed nor declined.",
   changeAfterwards: "The customer wants to change or undo a task that the bot had finished.",
 } as const);

@@ -30,6 +30,7 @@ export const t = defineTexts({
   "verdict.pass": "Your mail server confirmed the domain of {sender}{checks}.",
   "verdict.unconfirmed": "Your mail server could not confirm {sender}{checks}.",
   "verdict.fail": "The sender may be forged: {sender} failed your mail server's check{checks}.",
+  ignoredReplyTo: "This unverified email asks for replies to {ignored}. They still go to {from}.",
   stranger: "The sender is not the customer, and no earlier email of this thread names this address.",
   resemblesAbsenceNotice: "It reads like an absence notice, so it got no automatic response.",
   forwarded: "This passes on an email from {writer}.",

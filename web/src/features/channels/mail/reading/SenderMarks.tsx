@@ -24,6 +24,7 @@ export function SenderBadge({ received: { details }, customer }: SenderProps) {
 /** Explains the marks above a mail's content, and proposes the writer of a forwarded mail as the customer. */
 export function SenderNotices(props: SenderProps) {
   const { from = "", relay, verdict, verdictChecks, isStranger, resemblesAbsenceNotice } = props.received.details;
+  const ignored = props.received.details.ignoredReplyTo?.replaceAll("\n", ", ");
   // The receiving server has checked the address that sent the mail, which is not always the writer's.
   const sender = relay || from;
   const checks = verdictChecks ? ` (${verdictChecks})` : "";
@@ -38,6 +39,7 @@ export function SenderNotices(props: SenderProps) {
       {facts.length > 0 && <p className="mail-sender">{facts.join(" ")}</p>}
       {verdict === "fail" && <Banner tone="warning">{t("verdict.fail", { sender, checks })}</Banner>}
       {isStranger && from !== props.customer && <Banner tone="warning">{t("stranger")}</Banner>}
+      {ignored && <Banner tone="warning">{t("ignoredReplyTo", { ignored, from })}</Banner>}
       <Proposal {...props} />
     </>
   );

@@ -88,7 +88,14 @@ export const widgetDesign: Design = {
     {
       title: t("customers"),
       isRare: true,
-      fields: ["signedIdentity", "identitySecret", "secondIdentitySecret", "routeByClaim", "greetVerifiedOnly", "cookieDomain"],
+      fields: [
+        "signedIdentity",
+        "identitySecret",
+        "secondIdentitySecret",
+        "routeByClaim",
+        "greetVerifiedOnly",
+        "cookieDomain",
+      ],
     },
     { title: t("testPage"), isRare: true, Content: TestPageSwitch },
   ],

@@ -11,7 +11,7 @@ import { CustomerNotes } from "../../customers/CustomerNotes";
 import { EditDialog } from "../../customers/ProfileDialog";
 import { NewMessageButton } from "../channel/NewMessage";
 import type { ConversationData } from "../model/conversationData";
-import { personName, titleOf, unverifiedEmail } from "../model/identity";
+import { describeBasis, personName, titleOf, unverifiedEmail } from "../model/identity";
 import { canLinkCustomer, type Work } from "../model/work";
 import { useAgent, useDesktop } from "../state/context";
 import { t } from "../texts";
@@ -28,6 +28,7 @@ export function CustomerCard({ work, onLink }: { work: Work; onLink: () => void 
   const live = useDesktop().conversation(data.id);
   const typedEmail = unverifiedEmail(data);
   const claimed = conversation?.customerUnverified ? conversation.customerId : undefined;
+  const basis = describeBasis(data);
   const { repeatContacts = 0, abandonedContacts = 0 } = customer?.facts ?? {};
   return (
     <section className="details-section">
@@ -46,6 +47,7 @@ export function CustomerCard({ work, onLink }: { work: Work; onLink: () => void 
       </div>
       <Facts facts={contactFacts(data, typedEmail)} />
       {claimed && <UnverifiedLink data={data} customer={claimed} onLink={canLinkCustomer(work) ? onLink : undefined} />}
+      {basis && <p className="muted">{basis}</p>}
       {conversation?.degraded && <p className="muted">{t("degraded")}</p>}
       {customerError !== undefined && <ErrorState error={customerError} onRetry={() => live?.reloadCustomer()} />}
       {!claimed && <CardActions work={work} onLink={onLink} />}

@@ -58,6 +58,13 @@ export function unverifiedEmail(data: ConversationData): string | undefined {
   return data.conversation?.customerUnverified ? textFields(data.conversation.customer).get("email") : undefined;
 }
 
+/** Says how the person is known to be the customer, where that is forgeable or a proof of Tandem's own. */
+export function describeBasis({ conversation }: ConversationData): string | undefined {
+  const basis = conversation?.customerBasis;
+  const isDescribed = basis === "callerNumber" || basis === "senderAddress" || basis === "signIn" || basis === "flow";
+  return isDescribed ? t(`basis.${basis}`) : undefined;
+}
+
 /** Whether the conversation is a callback for which the customer has left a message. */
 export function hasVoicemail({ conversation }: ConversationData): boolean {
   return conversation?.mediaType === "callback" && textFields(conversation.attributes).has("voicemail");

@@ -11,7 +11,9 @@ export function placeholderValues(data: ConversationData, agentName: string): Ma
     values.set(`${prefix}.name`, name);
     values.set(`${prefix}.firstName`, name.trim().split(/\s+/)[0] ?? "");
   };
-  addPerson("customer", attributes.get("visitorName") || data.customer?.name || "");
+  // A person who only claims to be the customer must not learn the record's name.
+  const stored = data.conversation?.customerUnverified ? undefined : data.customer?.name;
+  addPerson("customer", attributes.get("visitorName") || stored || "");
   addPerson("agent", agentName);
   if (data.conversation) values.set("queue.name", nameOf(data.names, "queues", data.conversation.queue));
   return values;
