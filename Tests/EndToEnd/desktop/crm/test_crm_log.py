@@ -156,6 +156,25 @@ def test_a_contact_that_the_agent_creates_during_the_conversation_gets_the_entry
     assert shop.connector.logged()[0].contact == shop.crm.contact_id(len(PEOPLE))
 
 
+@pytest.mark.parametrize("decision", ["none", "confirms", "rejects", "names"])
+def test_a_claim_is_logged_on_a_contact_only_after_the_agents_decision(centre, shop, decision):
+    chat = centre.visitor(centre.deployment(shop.queue), email=PEOPLE[0][1]).say("Hello")
+    path, contact = f"/conversations/{centre.accept(shop.ann)}", shop.crm.contact_id(0)
+    assert shop.ann.api.post(f"{path}/contact/suggestions", {"connector": shop.connector.id})["recordId"] == contact
+
+    if decision == "confirms":
+        centre.admin.put(f"{path}/customer", {"customer": centre.conversation(chat)["customerId"]})
+    elif decision == "rejects":
+        shop.ann.api.delete(f"{path}/customer")
+    elif decision == "names":
+        shop.ann.api.put(f"{path}/contact/record", {"id": contact})
+    shop.ann.api.post(f"{path}/end")
+    wrap_up(centre, shop.ann, chat, shop.refund)
+
+    [entry] = shop.connector.logged()
+    assert entry.contact == (contact if decision in ("confirms", "names") else None)
+
+
 def test_a_refused_entry_raises_an_alert_and_waits_for_a_retry(centre, shop):
     shop.crm.fault = "refusing"
     shop.serve()

@@ -1,43 +1,15 @@
-"""An identifier that a person only claims routes the conversation, and gives nothing else."""
-
-import json
+"""An identifier that a person only claims proposes a customer to the agent, and gives nothing else."""
 
 import pytest
 
 from support.api import Api, refused
 from support.flow_runs import Caller, Chatter, new_phone, publish_flow, step
+from support.known_customer import Zoe
 from support.nodes import Nodes
 from support.tokens import sign_token
 from support.waiting import until, until_equal
 
 END = step("end", "end")
-
-
-class Zoe:
-    """A gold customer of one division."""
-
-    def __init__(self, centre):
-        self.admin = centre.admin
-        self.email = centre.email("zoe")
-        self.phone = new_phone()
-        profile = {"segment": "gold", "attributes": {"city": "Leeds"}, "divisions": [centre.division]}
-        self.id = centre.customer("Zoe Park", emails=[self.email], phones=[self.phone], **profile)
-        self.path = f"/customers/{self.id}"
-        until(lambda: self.admin.get("/customers", email=self.email)["items"], "the address to be known")
-        until(lambda: self.admin.get("/customers", phone=self.phone)["items"], "the number to be known")
-
-    def journey(self, conversation):
-        return [each["type"] for each in self.admin.get(f"{self.path}/journey", conversation=conversation)["items"]]
-
-    def wait_for(self, conversation):
-        until(lambda: self.journey(conversation), "the conversation to be in the journey")
-
-    def export(self, **query):
-        return json.dumps(self.admin.get(f"{self.path}/export", **query))
-
-    def erase(self, api):
-        api.delete(self.path)
-        until_equal(lambda: self.admin.request("GET", self.path).status_code, 404)
 
 
 @pytest.fixture
@@ -101,7 +73,7 @@ def test_a_record_that_a_chat_created_stays_in_that_division(centre, other_centr
     assert staff(centre).get(path)["name"] == "New Customer"
 
 
-def test_a_typed_address_is_routed_by_the_record_and_greeted_without_it(zoe, centre):
+def test_a_widget_that_greets_typed_addresses_routes_by_the_record_and_leaves_its_values_out(zoe, centre):
     gold = [{"fact": "segment", "isOneOf": ["gold"]}]
     greeting = "Hello {{name}} from {{attributes.city|somewhere}}"
     centre.create("treatments", "Gold", queues=[centre.queue()], conditions=gold, priority=9, messageTemplate=greeting)
@@ -116,7 +88,7 @@ def test_a_typed_address_is_routed_by_the_record_and_greeted_without_it(zoe, cen
 def test_a_widget_withholds_the_greeting_that_would_reveal_a_segment(zoe, centre):
     gold = [{"fact": "segment", "isOneOf": ["gold"]}]
     centre.create("treatments", "Gold", queues=[centre.queue()], conditions=gold, priority=9, messageTemplate="Gold!")
-    visitor = typing(centre, zoe.email)
+    visitor = typing(centre, zoe.email, routeByClaim=True)
 
     conversation = centre.conversation(visitor.say("Hi"))
 
@@ -130,7 +102,7 @@ def test_a_general_greeting_is_sent_unless_its_absence_would_reveal_a_segment(zo
     centre.create("treatments", "All", queues=queues, order=1, messageTemplate="Hello {{name}}")
 
     for email in (zoe.email, centre.email("stranger")):
-        visitor = typing(centre, email)
+        visitor = typing(centre, email, routeByClaim=True)
         visitor.say("Hi")
         assert visitor.texts() == (["Hello Mallory", "Hi"] if is_sent else ["Hi"])
 
@@ -234,13 +206,13 @@ def test_a_follow_up_and_a_second_medium_inherit_the_mark(zoe, other_centre):
     until_equal(lambda: link_of(other_centre.conversation(added)), (None, False))
 
 
-def test_a_flow_gets_no_name_or_number_for_a_typed_address(zoe, centre):
+def test_a_flow_gets_nothing_of_the_record_for_a_typed_address(zoe, centre):
     say = step("say", "say", text="{{customer.segment}}/{{customer.name}}/{{customer.phone}}")
     chat = Chatter(centre, publish_flow(centre, say, END), centre.queue(), {"email": zoe.email})
 
     chat.ended("completed")
 
-    assert chat.heard() == ["gold//"]
+    assert chat.heard() == ["//"]
 
 
 @pytest.mark.parametrize("fields", [{}, {"verified": True}])
