@@ -29,6 +29,15 @@ extension Turn {
         }
     }
 
+    /// Returns the paths of the stored values that this part of a message would have after a proof.
+    func withheldPaths(below path: String, of step: Step) -> [[String]] {
+        guard state.context["customer"]?["verified"] == false, step.isTold(below: path) else { return [] }
+        return step.reads(below: path).filter {
+            $0.variable.path.starts(with: ["customer", "attributes"]) || readsRecord([$0])
+        }
+        .map(\.variable.path)
+    }
+
     /// Returns the names in a field of named values whose templates read the record.
     func namesReadingRecord(in field: String, of step: Step) -> Set<String> {
         let names = step.fields.entries(at: field).map(\.name)
@@ -62,6 +71,13 @@ extension Step {
             guard "\(source.path)/".hasPrefix("\(path)/"), source.field.role != .expression else { return false }
             return talks || source.field.isTranslatable || (kind is PaymentStep.Type && source.path == "amount")
         }
+    }
+}
+
+extension JSONValue {
+    func addingNull(at path: ArraySlice<String>) -> JSONValue {
+        guard let name = path.first else { return self }
+        return setting(name, to: (self[name] ?? .null).addingNull(at: path.dropFirst()))
     }
 }
 

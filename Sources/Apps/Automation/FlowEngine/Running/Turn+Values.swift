@@ -86,7 +86,13 @@ extension Turn {
             if let items = value.list { return .list(try items.map(fill)) }
             if let members = value.members { return .object(try members.map { .init($0.name, try fill($0.value)) }) }
             guard let source = value.text, let template = step.templates[source] else { return value }
-            let result = try template.value(scope)
+            let result: JSONValue
+            do { result = try template.value(scope) } catch {
+                // A field that is missing for want of a proof must not fail the flow.
+                let gaps = withheldPaths(below: path, of: step)
+                guard !gaps.isEmpty else { throw error }
+                result = try template.value(self.scope(for: path, of: step, withNullAt: gaps))
+            }
             bytes += result.encoded.count
             guard bytes <= FlowLimits.stateBytes else {
                 throw StepFailure("the value is larger than \(FlowLimits.stateBytes >> 10) KB")
@@ -97,8 +103,12 @@ extension Turn {
     }
 
     /// Sensitive values are refused here as well as at publishing, because an action's contract can change afterwards.
-    /// - Parameter local: the value of the variable that exists only in this field.
-    func scope(for path: String, of step: Step, local: JSONValue? = nil) throws -> ExpressionScope {
+    /// - Parameters:
+    ///   - local: the value of the variable that exists only in this field.
+    ///   - gaps: the paths of fields that are null if they are missing.
+    func scope(
+        for path: String, of step: Step, local: JSONValue? = nil, withNullAt gaps: [[String]] = []
+    ) throws -> ExpressionScope {
         let reads = step.reads(below: path)
         guard !state.frame.sensitive.cover(reads.filter { !$0.acceptsSensitive }) else {
             throw StepFailure("\(path): a sensitive value cannot be used here")
@@ -112,6 +122,7 @@ extension Turn {
             if isWithheld { value = told(value, named: name) }
             variables[name] = value?.members != nil && blank?.members != nil ? blank?.merging(value) : value ?? blank
         }
+        for gap in gaps { variables[gap[0]] = (variables[gap[0]] ?? .null).addingNull(at: gap.dropFirst()) }
         if let local, let name = step.localName(at: path) { variables[name] = local }
         return ExpressionScope(variables, now: now)
     }
