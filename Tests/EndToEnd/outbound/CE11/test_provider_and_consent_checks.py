@@ -29,6 +29,8 @@ def test_CE11_check_17_a_campaign_checks_a_commercial_service(stack, centre, cal
     with DNCScrub(outbound) as service:
         service.results = {registered: REGISTERED, mobile: WIRELESS, holiday: {"DoNotCallToday": "1"}}
         pages.field("Name").fill(name := centre.id("National"))
+        # A shared list would apply to the campaigns of later tests.
+        pages.field("Division").fill(centre.division)
         pages.field("Service").select_option("DNCScrub by DNC.com")
         pages.field("API key").fill(KEY)
         pages.page.get_by_label("Project ID").fill("SHOP")

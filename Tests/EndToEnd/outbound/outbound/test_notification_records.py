@@ -15,7 +15,7 @@ def test_the_report_groups_by_tag_channel_and_campaign_and_stays_in_its_division
     numbers = [sms.new_customer() for _ in range(3)]
     lists = [outbound.do_not_contact("Complaints", numbers[0])]
     campaign = outbound.messaging(outbound.contact_list(numbers), sms, "Sale", doNotContactLists=lists).start()
-    Notification(sms, numbers[0], tag="code")
+    Notification(sms, numbers[0], tag="code", ignoredDoNotContactLists=lists)
     Notification(mail, mail.new_customer(), tag="invoice")
     api = stack.api("reporting", divisions=[centre.division])
 

@@ -178,7 +178,7 @@ def test_a_chosen_sheet_without_a_header_keeps_the_zeros_of_its_ids(ctl):
 
 
 def test_a_suspended_person_becomes_no_agent(ctl, stack):
-    result = ctl.run(*IMPORT, "-", stdin="id,name,Suspended\nida,Ida Moe,false\njon,Jon Lie,true\n")
+    result = ctl.run(*IMPORT, "-", stdin="id,name,Suspended\nida,Ida Moe,false\njon,Jon Lie,true\n", status=1)
 
     assert "marks the row as inactive" in result.stdout + result.stderr
     assert [stack.admin.request("GET", f"/agents/{id}").status_code for id in ("ida", "jon")] == [200, 404]
