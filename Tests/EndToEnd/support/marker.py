@@ -185,7 +185,11 @@ def notify(centre: Centre, name: str, mail: Mail, marker: str) -> None:
     address = centre.email(marker)
     with Outbound(centre) as outbound:
         contacts = outbound.contact_list([{"email": address, "name": marker}], name)
-        outbound.messaging(contacts, mail, "Hello {{name}}", name=name, subject="For {{name}}").start().wait_complete()
+        # An earlier customer's list would store a second check of this address.
+        lists = centre.admin.get("/do-not-contact-lists", limit=500)["items"]
+        fields = {"ignoredDoNotContactLists": [one["id"] for one in lists if one.get("division") == centre.division]}
+        campaign = outbound.messaging(contacts, mail, "Hello {{name}}", name=name, subject="For {{name}}", **fields)
+        campaign.start().wait_complete()
         Notification(mail, address, text=marker, subject=marker, attributes={"order": marker}).expect_accepted()
         # DNCScrub does not cover email, so this check is stored without a request.
         listed = outbound.do_not_contact(name, address, dncScrub={}, campaignsOnly=True)
