@@ -51,8 +51,7 @@ extension CardMask {
         var index = window.lowerBound
         while index < window.upperBound, count < digits {
             let scalar = scalars[index]
-            let lowercase = scalar.value | 32
-            if lowercase >= 97, lowercase <= 122 { count = 0 } else if scalar.digit != nil { count += 1 }
+            if scalar.isASCIILetter { count = 0 } else if scalar.digit != nil { count += 1 }
             index += 1
         }
         return count == digits

@@ -27,7 +27,8 @@ struct NumberFinder {
         var mistyped: [Card] = []
         lazy var accounts = BankAccounts.ranges(in: text.scalars)
         var passedAccounts = 0
-        for first in groups.indices {
+        for first in groups.indices
+        where groups[first].count >= CardIssuer.lengths.lowerBound || text.separator(after: first) != nil {
             let readings = readings(from: first)
             guard !readings.isEmpty else { continue }
             let start = groups[first].range.lowerBound

@@ -63,7 +63,11 @@ struct ScannedText {
     /// Returns the mark between a group and the next one, a space or a line feed. Nil if they are further apart.
     func separator(after index: Int) -> Unicode.Scalar? {
         guard index >= 0, index + 1 < groups.count else { return nil }
-        let gap = scalars[groups[index].range.upperBound..<groups[index + 1].range.lowerBound]
+        // The usual cases need none of Unicode's tables.
+        let start = groups[index].range.upperBound
+        if scalars[start].isASCIILetter { return nil }
+        if scalars[start] == " ", groups[index + 1].range.lowerBound == start + 1 { return " " }
+        let gap = scalars[start..<groups[index + 1].range.lowerBound]
         guard gap.count <= 8 else { return nil }
         let marks = gap.filter { !$0.isInvisible && !$0.properties.isWhitespace }.map { $0.isDash ? "-" : $0 }
         guard marks.count <= 2, marks.allSatisfy(Self.marks.contains) else { return nil }
@@ -122,6 +126,7 @@ extension Unicode.Scalar {
         return properties.numericType == .decimal ? properties.numericValue.map { UInt8($0) } : nil
     }
 
+    var isASCIILetter: Bool { value | 32 >= 97 && value | 32 <= 122 }
     var isLatinLetter: Bool { value < 0x250 && properties.isAlphabetic }
     var isDash: Bool { properties.isDash || self == "ー" }
     /// Such as a zero-width space, a direction mark, or the parts of a keycap emoji.
