@@ -63,3 +63,11 @@ def test_a_dialog_that_lex_still_has_continues_with_its_own_attributes(stack, kn
         assert chat.say("2031-03-12") == [QUESTIONS["Nights"]]
 
         assert service.attributes == {"tier": "gold", "basket": "17"}
+
+
+def test_a_language_without_a_catalogue_needs_no_text_for_starting_again(centre, knowledge):
+    document = knowledge.bot_document(languages=["pl"])
+
+    gaps = centre.admin.post("/bot-language-checks", {"document": document, "language": "pl"})["items"]
+
+    assert {"/texts/resume", "/texts/startAgain"} & {gap["pointer"] for gap in gaps} == {"/texts/resume"}
