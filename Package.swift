@@ -6,11 +6,8 @@ import PackageDescription
 let warnings: [SwiftSetting] =
     Context.environment["TANDEM_WARNINGS_AS_ERRORS"] == nil
     ? [] : [.treatAllWarnings(as: .error), .treatWarning("DeprecatedDeclaration", as: .warning)]
-let strict: [SwiftSetting] =
-    warnings + [
-        .enableUpcomingFeature("ExistentialAny"), .enableUpcomingFeature("InternalImportsByDefault"),
-        .enableUpcomingFeature("MemberImportVisibility"),
-    ]
+let features = ["ExistentialAny", "InternalImportsByDefault", "MemberImportVisibility"]
+let strict: [SwiftSetting] = warnings + features.map { .enableUpcomingFeature($0) }
 // Tests of the optimized build hold optimized code against what it must do; to optimize them, too, takes minutes.
 let tests: [SwiftSetting] = strict + [.unsafeFlags(["-Onone", "-gnone"], .when(configuration: .release))]
 
@@ -235,8 +232,7 @@ let package = Package(
             [
                 "CCurl", "Database", "FileStorage", "TandemSDK", "APIClient", "Cryptography", "JSONDocuments", nioPosix,
                 "Primitives", "HTTPServing", "ServerRuntime", "ConfigurationBatches", "ChildProcesses", "CardNumbers",
-                "CZlib", hummingbird, hummingbirdCore, httpTypes, lifecycle, logging, nio, nioHTTP1, nioHTTPTypes,
-                nioWebSocket,
+                hummingbird, hummingbirdCore, httpTypes, lifecycle, logging, nio, nioHTTP1, nioHTTPTypes, nioWebSocket,
             ]),
         library("Apps/Core", "TermSearch", ["AppCore", "Database", "TextAnalysis"]),
         library("Apps/Core", "SCIM", ["JSONDocuments", "TandemSDK"]),
@@ -270,7 +266,8 @@ let package = Package(
         feature(
             "Automation", "Knowledge",
             ["CMD4C", "DocumentText", "Imports", "JourneyEvents", "LanguageModels", "TermSearch"]),
-        feature("Automation", "Bots", ["BusinessHours", "Drafts", "FlowEngine", "Knowledge", "Reporting", "GoogleAccounts"]),
+        feature(
+            "Automation", "Bots", ["BusinessHours", "Drafts", "FlowEngine", "Knowledge", "Reporting", "GoogleAccounts"]),
         feature("Automation", "DataActions", ["Alerts", "CPostgres", "Expressions", hummingbird]),
         feature("Automation", "Flows", ["Accounts", "Bots", "BusinessHours", "DataActions", "YAMLDocuments"]),
         feature("Automation", "FlowRuns", ["Alerts", "FlowEngine", "Flows", "PhoneZones"]),
