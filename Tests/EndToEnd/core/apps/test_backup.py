@@ -45,7 +45,7 @@ def contents(stack):
     changing += "|alerts|backup_runs|database_(heartbeats|rollbacks)|rollback_findings|replaced_files"
     changing += "|cluster_change(s|_marks)|cluster_changes_id_seq"
     changing += "|health_instances|contact_batches|routed_inputs|web_erased_visitors|web_flow_progress"
-    changing += "|mention_searches|screen_coverage|web_confirmed_devices"
+    changing += "|mention_searches|screen_coverage|web_confirmed_devices|request_keys"
     dump = postgres_client(stack, "pg_dump", f"--exclude-table-data=({changing})")
     # A job folds the growth of a list's batches into one row.
     batches = "SELECT id, list, position, size, sum(growth) OVER (PARTITION BY list) FROM contact_batches"
