@@ -12,9 +12,9 @@ import Testing
 
     private func accepted() throws -> Bench<QueueState> {
         var queue = Bench.queue("ann")
-        queue.enqueue("c1")
-        queue.give(.awaitReply(Ticket("c1")))
-        _ = try queue.connected()
+        let work = try queue.alerting()
+        queue.give(.awaitReply(work.ticket))
+        queue.give(.acceptOffer(work.offer, ann))
         return queue
     }
 
@@ -40,7 +40,6 @@ import Testing
 
     @Test func `a first message after the acceptance takes the answer back`() throws {
         var queue = Bench.queue("ann")
-        queue.enqueue("c1")
         _ = try queue.connected()
         #expect(counts(queue).answered == 1)
         for _ in 1...2 { queue.give(.awaitReply(Ticket("c1"))) }
