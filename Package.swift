@@ -6,8 +6,8 @@ import PackageDescription
 let warnings: [SwiftSetting] =
     Context.environment["TANDEM_WARNINGS_AS_ERRORS"] == nil
     ? [] : [.treatAllWarnings(as: .error), .treatWarning("DeprecatedDeclaration", as: .warning)]
-let features = ["ExistentialAny", "InternalImportsByDefault", "MemberImportVisibility"]
-let strict: [SwiftSetting] = warnings + features.map { .enableUpcomingFeature($0) }
+let upcoming = ["ExistentialAny", "InternalImportsByDefault", "MemberImportVisibility"]
+let strict: [SwiftSetting] = warnings + upcoming.map { .enableUpcomingFeature($0) }
 // Tests of the optimized build hold optimized code against what it must do; to optimize them, too, takes minutes.
 let tests: [SwiftSetting] = strict + [.unsafeFlags(["-Onone", "-gnone"], .when(configuration: .release))]
 
