@@ -126,6 +126,17 @@ def test_a_preset_fills_in_a_new_trunk_and_replaces_an_earlier_one(centre, peopl
     assert "callsPerSecond" not in trunk
 
 
+def test_a_new_trunks_form_has_srtp_on_and_offers_it_only_with_tls(centre, people):
+    screen = open_admin(centre, people, "trunks/~new")
+    srtp = screen.page.get_by_label("Encrypt audio (SRTP)")
+    expect(srtp).to_be_checked()
+    expect(screen.page.get_by_label("The connection is private")).not_to_be_checked()
+
+    screen.field("Transport").select_option("udp")
+
+    expect(srtp).to_have_count(0)
+
+
 def test_every_form_is_accessible_at_phone_width(centre, people):
     screen = open_admin(centre, people, "telephony", viewport=PHONE)
     for kind in [*KINDS, "payment-applications", "number-voices"]:
