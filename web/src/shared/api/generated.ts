@@ -871,7 +871,7 @@ export type BotCard = {
 
 export type BotContext = {
   articles: string[];
-  cause?: "noMatch" | "silence" | "choicesRejected" | "answerRejected" | "invalidAnswer" | "valueUnknown" | "notConfirmed" | "changeAfterwards" | null;
+  cause?: "noMatch" | "silence" | "choicesRejected" | "answerRejected" | "invalidAnswer" | "valueUnknown" | "notConfirmed" | "changeAfterwards" | "valueRefused" | null;
   likelyIntents: string[];
 };
 
@@ -952,6 +952,7 @@ export type BotSlot = {
   formats?: string[] | null;
   label?: string | null;
   name: string;
+  optional?: boolean | null;
   prompt: string;
   sensitive?: boolean | null;
   translatedCues?: Record<string, string[]> | null;
@@ -1034,7 +1035,7 @@ export type BotTrial = {
     text?: string | null;
     title: string;
   }[][];
-  cause?: "noMatch" | "silence" | "choicesRejected" | "answerRejected" | "invalidAnswer" | "valueUnknown" | "notConfirmed" | "changeAfterwards" | null;
+  cause?: "noMatch" | "silence" | "choicesRejected" | "answerRejected" | "invalidAnswer" | "valueUnknown" | "notConfirmed" | "changeAfterwards" | "valueRefused" | null;
   choices: string[];
   failure?: string | null;
   guess?: BotTask | null;
@@ -1400,6 +1401,7 @@ export type CallbackInput = {
   attributes?: Record<string, string> | null;
   contactClass?: string | null;
   customer?: Contact | null;
+  customerBasis?: "claim" | "routedClaim" | "callerNumber" | "senderAddress" | "contactedAddress" | "account" | "mailVerdict" | "signIn" | "flow" | "agent" | "integration" | null;
   customerUnverified?: boolean | null;
   excludedAgents?: string[] | null;
   externalId?: string | null;
@@ -2387,7 +2389,9 @@ export type Conversation = {
   contactClass?: string | null;
   createdAt: string;
   customer: unknown;
+  customerBasis?: "claim" | "routedClaim" | "callerNumber" | "senderAddress" | "contactedAddress" | "account" | "mailVerdict" | "signIn" | "flow" | "agent" | "integration" | null;
   customerId?: string | null;
+  customerProved?: boolean | null;
   customerUnverified?: boolean | null;
   customerWarnings?: CustomerWarning[] | null;
   degraded?: boolean | null;
@@ -2480,6 +2484,7 @@ export type ConversationInput = {
   automated?: boolean | null;
   contactClass?: string | null;
   customer?: Contact | null;
+  customerBasis?: "claim" | "routedClaim" | "callerNumber" | "senderAddress" | "contactedAddress" | "account" | "mailVerdict" | "signIn" | "flow" | "agent" | "integration" | null;
   customerUnverified?: boolean | null;
   direction?: "inbound" | "outbound" | null;
   excludedAgents?: string[] | null;
@@ -2740,7 +2745,12 @@ export type CustomerLanguageInput = {
 
 export type CustomerLanguageList = { items: CustomerLanguage[]; nextCursor?: string | null };
 
-export type CustomerLinkInput = { customer: string; replaces?: string | null; unverified?: boolean | null };
+export type CustomerLinkInput = {
+  basis?: "claim" | "routedClaim" | "callerNumber" | "senderAddress" | "contactedAddress" | "account" | "mailVerdict" | "signIn" | "flow" | "agent" | "integration" | null;
+  customer: string;
+  replaces?: string | null;
+  unverified?: boolean | null;
+};
 
 export type CustomerMatch = {
   emails?: string[] | null;
@@ -3743,6 +3753,7 @@ export type FlowSimulationInput = {
     } | null;
     customer?: {
       attributes?: Record<string, string> | null;
+      basis?: string | null;
       email?: string | null;
       externalId?: string | null;
       id?: string | null;
@@ -5527,6 +5538,7 @@ export type Mailbox = {
   oauth?: MailOAuthClient | null;
   pollSeconds?: number | null;
   provider?: MailProvider | null;
+  routeByClaim?: boolean | null;
   routing: ChannelRouting;
   sending?: MailSendingSettings | null;
   sendingLimits?: SendingLimits | null;
@@ -5556,6 +5568,7 @@ export type MailboxInput = {
   pollSeconds?: number | null;
   provider?: MailProvider | null;
   refreshToken?: string | null;
+  routeByClaim?: boolean | null;
   routing: ChannelRouting;
   sending?: MailSendingSettings | null;
   sendingLimits?: SendingLimits | null;
@@ -5994,6 +6007,7 @@ export type NewEvaluation = { agent?: string | null; evaluator?: string | null; 
 export type NewFlowRun = {
   attributes?: Record<string, string> | null;
   customer?: FlowRunContact | null;
+  customerBasis?: string | null;
   customerUnverified?: boolean | null;
   externalId?: string | null;
   inputs?: Record<string, string> | null;
@@ -8324,10 +8338,12 @@ export type ScriptProblem = { detail: string; pointer: string };
 
 export type ScriptState = {
   calls: ScriptCall[];
+  claimedCustomer?: string | null;
   contact?: string | null;
   fields: Record<string, string>;
   found?: Record<string, string> | null;
   launchedIn?: string | null;
+  namedRecord?: string | null;
   script?: string | null;
   trail: string[];
 };
@@ -10152,6 +10168,7 @@ export type WebDeployment = {
   mode?: "chat" | "messaging" | null;
   name: string;
   position?: "right" | "left" | null;
+  routeByClaim?: boolean | null;
   signedIdentity?: boolean | null;
   title?: string | null;
   topics: WebTopic[];
@@ -10189,6 +10206,7 @@ export type WebDeploymentInput = {
   mode?: "chat" | "messaging" | null;
   name: string;
   position?: "right" | "left" | null;
+  routeByClaim?: boolean | null;
   secondIdentitySecret?: string | null;
   signedIdentity?: boolean | null;
   title?: string | null;
