@@ -91,7 +91,6 @@ def test_words_and_codes_are_found_however_they_are_joined(knowledge):
         "mail": ("Changing your email address", "Do that in your profile."),
         "cover": ("Insurance", "Our war\u00adranty covers your car."),
         "pets": ("Pets", "One pet is free."),
-        "shirt": ("T-shirt sizes", "They run from S to XL."),
     }
     base = knowledge.base(articles=articles)
     expected = {
@@ -104,12 +103,21 @@ def test_words_and_codes_are_found_however_they_are_joined(knowledge):
         "how is a giftcard valid": ["gift"],
         "change e-mail address": ["mail"],
         "car warranty": ["cover"],
-        "tshirt": ["shirt"],
-        "tshirts": ["shirt"],
-        "tcard": [],
-        "t-shirt sizes": ["shirt"],
         "carpet": [],
     }
 
     assert {query: knowledge.found(base, query, threshold=0.6) for query in expected} == expected
     assert knowledge.found(base, "carpet", threshold=0.1) == []
+
+
+def test_a_word_that_starts_with_a_lone_letter_is_found_as_well_without_its_hyphen(knowledge):
+    base = knowledge.base(
+        articles={"shirt": ("T-shirt sizes", "They run from S to XL."), "rain": ("Rain", "It is wet.")}
+    )
+
+    def matches(query):
+        return [(match["article"], match["score"]) for match in knowledge.search(base, query)]
+
+    assert knowledge.found(base, "tshirt") == ["shirt"]
+    assert matches("tshirt") == matches("tshirts") == matches("t-shirt")
+    assert matches("train") == []
