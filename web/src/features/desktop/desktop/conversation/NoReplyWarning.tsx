@@ -10,5 +10,5 @@ export function NoReplyWarning({ work }: { work: Work }) {
   const isSending = outbox
     .of(work.id)
     .some(({ kind, state, options }) => kind === "reply" && state !== "refused" && options?.mail?.action !== "forward");
-  return !isSending && lacksReply(work) && <Banner tone="warning">{t("noReplyYet")}</Banner>;
+  return !isSending && lacksReply(work) ? <Banner tone="warning">{t("noReplyYet")}</Banner> : null;
 }

@@ -146,9 +146,9 @@ function History({ evaluation: { history, summary } }: { evaluation: Evaluation 
             <span>
               {author
                 ? t(`event.${action}`, { author, score: formatScore(score) })
-                : t(typeof score === "number" ? "event.automatic" : "event.automaticWithoutTotal", {
-                    score: formatScore(score),
-                  })}
+                : typeof score === "number"
+                  ? t("event.automatic", { score: formatScore(score) })
+                  : t("event.automaticWithoutTotal")}
             </span>
             <small className="muted">{formatDateTime(time)}</small>
             {comment && <p className="quality-comment">{comment}</p>}
