@@ -7,7 +7,8 @@ from support.api import Json
 # A pattern for the value's place, which is the request's path followed by the fields; its old value; its new value.
 CHANGES: list[tuple[str, Json, Json]] = [
     (r"/campaigns/.*/dialing/detectsMachines", True, False),
-    (r"/conversations/c-g3tyq56yr1t3db3t5m5wmp8tk2/campaign/isBlocked", False, True),
+    # Their addresses are on lists that the campaigns do not name.
+    (r"/conversations/(c-8g65rfdf15y58sd561ek91zsm1|c-g3tyq56yr1t3db3t5m5wmp8tk2)/campaign/isBlocked", False, True),
     (r"/quality-policies/.*/survey/quietDays", 0, 7),
     (r"/trunks/.*/verifiesReturnPath", False, None),
 ]

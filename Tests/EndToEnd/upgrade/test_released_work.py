@@ -23,16 +23,18 @@ def opened(release, **options):
         yield stack
 
 
+def assert_the_flow_has_handed_over(centre):
+    conversation = centre.stack.state["flow"]["conversation"]
+    centre.wait_for_state(conversation, "waiting")
+    runs = f"/flow-runs?conversation={conversation}"
+    until(lambda: centre.admin.get(runs)["items"][0]["state"] != "running", "the run to end")
+
+
 def assert_the_flow_continues(centre):
     flow = centre.stack.state["flow"]
-    if centre.stack.is_restored:
-        centre.wait_for_state(flow["conversation"], "waiting")
-        runs = f"/flow-runs?conversation={flow['conversation']}"
-        until(lambda: centre.admin.get(runs)["items"][0]["state"] != "running", "the run to end")
-    else:
-        visitor = Api(centre.url, flow["visitor"], flow["origin"])
-        visitor.post("/widget/messages", message(flow["answer"]))
-        until(lambda: flow["says"] in [each["text"] for each in visitor.get("/widget/messages")["items"]], flow["says"])
+    visitor = Api(centre.url, flow["visitor"], flow["origin"])
+    visitor.post("/widget/messages", message(flow["answer"]))
+    until(lambda: flow["says"] in [each["text"] for each in visitor.get("/widget/messages")["items"]], flow["says"])
 
 
 def assert_the_work_item_and_team_chat_reach_their_agent(centre):
@@ -80,7 +82,6 @@ def assert_the_deleted_setting_comes_back(centre):
 
 # By the key in state.json. A release has only the kinds of work that it knew.
 WORK = {
-    "flow": assert_the_flow_continues,
     "mail": assert_the_mail_is_answered,
     "workItem": assert_the_work_item_and_team_chat_reach_their_agent,
     "snoozed": assert_the_snoozed_mail_returns_with_its_draft,
@@ -95,12 +96,17 @@ def test_the_installation_gives_its_answers_and_its_waiting_work_continues(relea
     with opened(release, restored=restored) as stack, Centre(stack, stack.state["flow"]["origin"]) as centre:
         skipped = stack.state["changedByRestore"] if restored else []
         until_equal(lambda: stack.changed_answers("answers-at-clock.json", skipped), [])
+        # The stored chat is only minutes from its idle timeout.
+        if restored:
+            assert_the_flow_has_handed_over(centre)
         until_equal(lambda: stack.changed_answers(skipped=skipped), [])
         # A backup has no score tables, which expire and are published again.
         kept = [path for path in skipped if not path.endswith("/scores")]
         assert [path for path in kept if not stack.admin.request("GET", path).is_success] == []
 
         assert mistakes_of_type(stack.admin) == []
+        if not restored:
+            assert_the_flow_continues(centre)
         for kind, assert_it_continues in WORK.items():
             if kind in stack.state:
                 assert_it_continues(centre)
