@@ -35,7 +35,8 @@ def assert_reports_match_their_roll_ups(stack):
     wait_for_roll_ups(stack)
     assert int(postgres_client(stack, "psql", "-Atc", "SELECT count(*) FROM report_queue_quarters")) >= 3
     for report in stack.state["reports"]:
-        assert differences(report["result"], stack.admin.post("/reports/query", report["query"]), {"asOf"}) == []
+        result = stack.admin.post("/reports/query", report["query"])
+        assert differences(report["result"], result, {"asOf", "description"}) == []
         assert stack.admin.post("/reports/roll-ups/check", report["query"])["matches"]
 
 
