@@ -36,7 +36,8 @@ def assert_reports_match_their_roll_ups(stack):
     assert int(postgres_client(stack, "psql", "-Atc", "SELECT count(*) FROM report_queue_quarters")) >= 3
     for report in stack.state["reports"]:
         result = stack.admin.post("/reports/query", report["query"])
-        assert differences(report["result"], result, {"asOf", "description"}) == []
+        assert differences(report["result"], result, {"asOf", "columns"}) == []
+        assert differences(report["result"]["columns"], result["columns"], {"description"}, lists_grow=True) == []
         assert stack.admin.post("/reports/roll-ups/check", report["query"])["matches"]
 
 
