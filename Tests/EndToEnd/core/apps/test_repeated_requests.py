@@ -85,19 +85,15 @@ def test_a_request_that_failed_midway_is_not_run_again(stack, centre):
     assert request.count() == 0
 
 
-def test_an_upload_is_stored_once_whether_or_not_it_is_compressed(centre):
-    chat, key = centre.chat(), {"Idempotency-Key": uuid.uuid4().hex, "Content-Type": "text/plain"}
+def test_a_repetition_may_be_compressed(centre):
+    request = NewSecret(centre)
+    first = request.send()
 
-    def upload(content, **headers):
-        path = f"{chat.path}/files?name=a.txt"
-        return chat.agent.api.request("POST", path, content=content, headers=key | headers)
+    headers = {"Idempotency-Key": request.key, "Content-Type": "application/json", "Content-Encoding": "gzip"}
+    path = f"{request.client.path}/secrets"
+    repeated = centre.admin.request("POST", path, content=gzip.compress(b"{}"), headers=headers)
 
-    first = upload(b"one")
-
-    assert first.status_code == 201
-    assert upload(b"one").json() == upload(gzip.compress(b"one"), **{"Content-Encoding": "gzip"}).json() == first.json()
-    for other in (b"two", b"longer"):
-        refused(upload(other), 422, "idempotency-key-reused")
+    assert repeated.json() == first.json()
 
 
 def test_every_post_of_a_user_declares_the_key(centre):
