@@ -23,9 +23,11 @@ def opened(release, **options):
         yield stack
 
 
-def assert_the_flow_has_handed_over(centre):
+def assert_the_flow_has_ended(centre):
+    """A restore ends a live chat, and queues a message."""
     conversation = centre.stack.state["flow"]["conversation"]
-    centre.wait_for_state(conversation, "waiting")
+    is_live = centre.conversation(conversation)["mediaType"] == "chat"
+    centre.wait_for_state(conversation, "ended" if is_live else "waiting")
     runs = f"/flow-runs?conversation={conversation}"
     until(lambda: centre.admin.get(runs)["items"][0]["state"] != "running", "the run to end")
 
@@ -96,16 +98,15 @@ def test_the_installation_gives_its_answers_and_its_waiting_work_continues(relea
     with opened(release, restored=restored) as stack, Centre(stack, stack.state["flow"]["origin"]) as centre:
         skipped = stack.state["changedByRestore"] if restored else []
         until_equal(lambda: stack.changed_answers("answers-at-clock.json", skipped), [])
-        # The stored chat is only minutes from its idle timeout.
-        if restored:
-            assert_the_flow_has_handed_over(centre)
         until_equal(lambda: stack.changed_answers(skipped=skipped), [])
         # A backup has no score tables, which expire and are published again.
         kept = [path for path in skipped if not path.endswith("/scores")]
         assert [path for path in kept if not stack.admin.request("GET", path).is_success] == []
 
         assert mistakes_of_type(stack.admin) == []
-        if not restored:
+        if restored:
+            assert_the_flow_has_ended(centre)
+        else:
             assert_the_flow_continues(centre)
         for kind, assert_it_continues in WORK.items():
             if kind in stack.state:
