@@ -3026,12 +3026,6 @@ export type DeliveryReport = {
 
 export type DeliveryResult = { state?: "pending" | "sent" | "delivered" | "read" | "failed" | null };
 
-export type DemoCall = { number: string; sdp: string };
-
-export type DemoKeys = { keys: string };
-
-export type DemoPhone = { isAvailable: boolean };
-
 export type Departure = {
   callbacks: number;
   conversations: number;
@@ -8148,17 +8142,6 @@ export type SMPPNumberList = { items: SMPPNumber[]; nextCursor?: string | null }
 
 export type SQLRequest = { query: string; readOnly?: boolean | null; rowLimit?: number | null };
 
-export type SampleMail = {
-  division?: string | null;
-  from: string;
-  subject: string;
-  text: string;
-  time: string;
-  to: string[];
-};
-
-export type SampleMailList = { items: SampleMail[]; nextCursor?: string | null };
-
 export type SavedContacts = { added: number; ids: number[] };
 
 export type SavedSearch = { id?: string | null; name: string; query: string };
@@ -11786,10 +11769,6 @@ export type Routes = {
       request: { query?: { cursor?: string; kind?: string; limit?: number; q?: string } };
       response: ChangeEntryList;
     };
-    "/demo/calls/{id}": { request: { path: { id: string } }; response: undefined };
-    "/demo/mails": { request: unknown; response: SampleMailList };
-    "/demo/phone": { request: unknown; response: DemoPhone };
-    "/demo/relay-servers": { request: unknown; response: IceServerList };
     "/desk-phones": {
       request: { query?: { cursor?: string; limit?: number; q?: string } };
       response: DeskPhoneList;
@@ -13450,8 +13429,6 @@ export type Routes = {
     "/decision-tables/{id}/import": { request: { path: { id: string }; body: TableImportInput }; response: TableImport };
     "/decision-tables/{id}/publish": { request: { path: { id: string }; body?: RulePublishInput }; response: DecisionTable };
     "/decision-tables/{id}/rollback": { request: { path: { id: string }; body: RuleRollbackInput }; response: DecisionTable };
-    "/demo/calls": { request: { body: DemoCall }; response: PhoneConnection };
-    "/demo/calls/{id}/keys": { request: { path: { id: string }; body: DemoKeys }; response: undefined };
     "/development-files": { request: { query: { name: string }; body: Blob }; response: DevelopmentFile };
     "/directory/heartbeat": { request: unknown; response: OwnStatus };
     "/do-not-contact-lists/{id}/checks": {
@@ -13887,7 +13864,6 @@ export type Routes = {
       request: { path: { id: string; version: string }; body: DecisionTableVersionInput };
       response: DecisionTable;
     };
-    "/demo/quality": { request: { body: BrowserQuality }; response: undefined };
     "/desk-phones/{id}": { request: { path: { id: string }; body: DeskPhoneInput }; response: DeskPhone };
     "/directory/location": { request: { body: LocationReport }; response: OwnLocation };
     "/directory/location-consent": { request: unknown; response: OwnLocation };
@@ -14225,7 +14201,6 @@ export type Routes = {
     "/data-actions/{id}": { request: { path: { id: string } }; response: undefined };
     "/decision-tables/{id}": { request: { path: { id: string } }; response: undefined };
     "/decision-tables/{id}/draft": { request: { path: { id: string } }; response: DecisionTable };
-    "/demo/calls/{id}": { request: { path: { id: string } }; response: undefined };
     "/desk-phones/{id}": { request: { path: { id: string } }; response: undefined };
     "/directory/location-consent": { request: unknown; response: undefined };
     "/do-not-contact-lists/{id}": { request: { path: { id: string } }; response: undefined };
