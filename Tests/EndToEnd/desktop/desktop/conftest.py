@@ -10,7 +10,7 @@ class Desk:
         self.centre = centre
         self.people = people
         self.queue = centre.queue("Support", **queue_fields)
-        self.deployment = centre.deployment(self.queue, askName=True, askEmail=True)
+        self.deployment = centre.deployment(self.queue, askName=True, askEmail=True, routeByClaim=True)
         self.agent = centre.agent("Ann Lee", self.queue, **agent_fields or {})
         self.page = people.signed_in(self.agent, **page_options or {})
         self.ui = DesktopPage(self.page).go_on_queue()
