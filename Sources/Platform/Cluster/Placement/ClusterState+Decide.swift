@@ -133,7 +133,7 @@ struct RegistryTurn {
         return .done
     }
 
-    private mutating func rebalance(
+    mutating func rebalance(
         _ isDryRun: Bool, concurrent: Int, limit: Int, sizes: [UInt64], _ map: ShardMap
     ) -> ClusterReply {
         guard isDryRun || canStartOperation else { return .refused(.tooManyOperations) }
@@ -219,7 +219,7 @@ struct RegistryTurn {
     }
 
     /// Cancels the waiting steps, and returns moving groups to their original nodes.
-    private mutating func stop(_ operation: Operation) {
+    mutating func stop(_ operation: Operation) {
         for (position, step) in operation.steps.enumerated() {
             if step.state == .waiting { log(.skipped(operation: operation.number, step: position, .cancelled)) }
             if step.state == .running { log(.withdrawn(step.shard, decision: nextDecision)) }

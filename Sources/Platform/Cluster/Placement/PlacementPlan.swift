@@ -55,6 +55,9 @@ package struct PlacementPlan {
         }
     }
 
+    /// Whether the plan puts some group into more zones.
+    var reducesCrowding: Bool { changes.contains { crowding($0.to) < crowding($0.from) } }
+
     // MARK: Counts
 
     private mutating func count() {

@@ -11,7 +11,10 @@ extension RegistryTurn {
         let isFree = isAddressFree(profile.address, for: node, map)
         // Accept the rest of the profile anyway, above all the disk number.
         if !isFree { next.address = member.profile.address }
-        if member.profile != next { log(.announced(node, next)) }
+        if member.profile != next {
+            log(.announced(node, next))
+            spreadOverZones(after: member.profile, of: node)
+        }
         return isFree ? .done : .refused(.addressTaken)
     }
 

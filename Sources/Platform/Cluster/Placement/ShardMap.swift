@@ -33,7 +33,7 @@ public struct ShardMap: Sendable, Equatable {
     package var places: [ShardPlace]
 
     /// Creates the map of a new cluster. The replicas of shard `s` are on the nodes from `s mod n` on, in order of
-    /// their names. The other groups are on the first nodes.
+    /// their names. The other groups are on the first nodes. Founders of every release must compute the same map.
     /// - Parameters:
     ///   - shardCount: a power of two from 1 to 1,024.
     ///   - replicationFactor: at most the number of nodes.
