@@ -79,7 +79,8 @@ def _model(scratch: Path, present: list[Machine], added: list[str], public: list
     if not first.databases and not first.local_database:
         write(scratch / "database", "postgresql://model")
         options["database-url-file"] = scratch / "database"
-    run(TANDEMCTL, "init", "model", "--voice", *(f"--{name}={value}" for name, value in options.items() if value))
+    given_options = [f"--{name}={value}" for name, value in options.items() if value]
+    run(TANDEMCTL, "init", "model", "--model", "--voice", *given_options)
     return Installation(scratch / "model")
 
 

@@ -13,7 +13,7 @@ struct Init: ParsableCommand {
             It contacts no machine and overwrites nothing. tandem-deploy then copies the files and starts Tandem.
 
             With three or more machines, each runs a node, the applications, nginx and scheduled backups, and three \
-            replicate PostgreSQL, which also holds the files. With fewer, only the first has more than a node.
+            replicate PostgreSQL, which also holds the files. One machine runs everything without a copy. Two are refused.
 
             Example: tandemctl init acme --url https://tandem.example.com --machines 10.0.0.1,10.0.0.2,10.0.0.3
             """)
@@ -64,6 +64,10 @@ struct Init: ParsableCommand {
     @Option(help: "Days until the machines' certificates expire.")
     var days: Int = 365
 
+    /// Set by tandem-deploy, which takes the settings for a running installation from a new one on the same machines.
+    @Flag(help: .private)
+    var model = false
+
     @OptionGroup var voice: VoiceOptions
     @OptionGroup var output: OutputOptions
 
@@ -84,6 +88,10 @@ struct Init: ParsableCommand {
             plan = try InstallationPlan(
                 cluster: name, url: url, machines: machines, shards: shards,
                 databaseURL: try databaseUrlFile.map(Self.read), floatingAddress: floatingAddress, voice: voice)
+            try InstallationPlan.require(
+                model || plan.machines.count != 2,
+                "--machines: two machines would lose data with either disk, because neither has a majority. List "
+                    + "three, or one and mirror its backups to the other.")
             let contents = InstallationFolder(
                 plan: plan, webCertificate: try readWebCertificate(for: plan), validityDays: days, now: .present)
             try contents.create(at: folder)
@@ -142,7 +150,7 @@ struct Init: ParsableCommand {
         if plan.voice?.hasProxy == true {
             lines.append("SIP and audio between the machines are not encrypted, and need a private network.")
         }
-        if plan.machines.count < 3 { lines.append("With fewer than three machines, one failure stops routing.") }
+        if plan.machines.count == 1 { lines.append("One machine has the only copy: mirror its backups elsewhere.") }
         if let address = plan.floatingAddress {
             let outer = plan.voice?.publicAddresses[address] ?? address
             if outer != plan.publicHost { lines.append("Point \(plan.publicHost.text) at \(outer.text).") }

@@ -62,11 +62,17 @@ def test_a_machine_gets_only_the_keys_that_it_needs(init, tmp_path):
     assert {file.stat().st_mode & 0o777 for file in machines.rglob("*") if file.is_file()} == {0o600}
 
 
-def test_with_two_machines_the_second_has_only_a_node(init, tmp_path):
-    assert init(machines="one,two").returncode == 0
-    keys = {name for name, text in contents(tmp_path / "acme/machines").items() if "PRIVATE KEY" in text}
-    assert keys == {"n1/n1.key", "n1/tokens.key", "n1/web.key", "n2/n2.key"}
-    assert [file.parent.name for file in tmp_path.glob("acme/machines/*/backup.key")] == ["n1"]
+def test_two_machines_are_refused_also_with_a_database(init, tmp_path):
+    (tmp_path / "database").write_text("postgresql://db.example.com/tandem")
+    for options in ({}, {"database_url_file": "database"}):
+        result = init(machines="one,two", **options)
+        assert result.returncode == 2 and "two machines would lose data with either disk" in result.stderr
+    assert not (tmp_path / "acme").exists()
+
+
+def test_one_machine_runs_its_own_database_and_has_a_backup_key(init, tmp_path):
+    assert init(machines="one").returncode == 0
+    assert (tmp_path / "acme/machines/n1/backup.key").exists()
     assert list(checked(tmp_path / "acme/machines/n1/apps.yaml")["database"]) == ["directory"]
 
 

@@ -75,10 +75,9 @@ def texts(folder):
 
 
 def test_with_one_instance_asterisk_has_the_standard_ports(init, voice_of):
-    folder = init("--machines one,two --voice")
+    folder = init("--machines one --voice")
     voice = voice_of(folder / "machines/n1")
     assert not {"machine", "proxy"} & set(voice) and "port" not in voice["sip"]
-    assert not (folder / "machines/n2/voice").exists()
     assert [relay["url"] for relay in relays(folder)] == [
         "turn:one:3478?transport=udp",
         "turn:one:3478?transport=tcp",
