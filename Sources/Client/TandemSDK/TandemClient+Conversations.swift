@@ -14,7 +14,11 @@ extension TandemClient {
 
     /// Creates a conversation, or returns the one that its `externalId` or `threadKey` names.
     public func createConversation(_ request: NewConversation, key: String? = nil) async throws -> Conversation {
-        try await post(["conversations"], request, key: key)
+        try await sending(request, newField: "customerBasis") {
+            if $0.customerBasis.take()?.isClaim == true { $0.customerUnverified = true }
+        } by: {
+            try await post(["conversations"], $0, key: key)
+        }
     }
 
     public func conversation(_ id: String) async throws -> Conversation { try await get(["conversations", id]) }
@@ -117,7 +121,11 @@ extension TandemClient {
     @discardableResult
     public func postMessage(_ message: NewMessage, in conversation: String, key: String? = nil) async throws -> Message
     {
-        try await post(["conversations", conversation, "messages"], message, key: key)
+        try await sending(message, newField: "forward") {
+            $0.forward = nil
+        } by: {
+            try await post(["conversations", conversation, "messages"], $0, key: key)
+        }
     }
 
     /// Reports a message's delivery state. Reports may repeat, arrive in any order, and follow the conversation's end.

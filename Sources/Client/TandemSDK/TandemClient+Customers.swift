@@ -3,8 +3,8 @@ import APIClient
 extension TandemClient {
     private struct CustomerLink: Encodable {
         let customer: String
-        let unverified: Bool?
-        let basis: CustomerBasis?
+        var unverified: Bool?
+        var basis: CustomerBasis?
     }
 
     public func customer(_ id: String) async throws -> Customer { try await get(["customers", id]) }
@@ -62,7 +62,11 @@ extension TandemClient {
         _ customer: String, toConversation id: String, unverified: Bool? = nil, basis: CustomerBasis? = nil
     ) async throws -> Conversation {
         let link = CustomerLink(customer: customer, unverified: unverified, basis: basis)
-        return try await put(["conversations", id, "customer"], link)
+        return try await sending(link, newField: "basis") {
+            if $0.basis.take()?.isClaim == true { $0.unverified = true }
+        } by: {
+            try await put(["conversations", id, "customer"], $0)
+        }
     }
 
     /// Returns the customers among `ids`, or with an identifier, that the caller may see.

@@ -15,4 +15,6 @@ public struct CustomerBasis: RawRepresentable, Codable, Hashable, Sendable {
     public let rawValue: String
 
     public init(rawValue: String) { self.rawValue = rawValue }
+
+    var isClaim: Bool { self == .claim || self == .routedClaim }
 }
