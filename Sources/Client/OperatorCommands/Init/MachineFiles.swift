@@ -1,3 +1,5 @@
+import Primitives
+
 /// The configuration files of one machine, for its `/etc/tandem`.
 struct MachineFiles {
     static let sharedFolder = "/var/lib/tandem/shared"
@@ -109,13 +111,14 @@ struct MachineFiles {
             """
     }
 
-    /// Returns `machine.conf`.
+    /// Returns `machine.conf`. Its `release` tells tandem-deploy whether the folder needs an upgrade.
     /// - Parameter installation: a random id, by which a machine refuses the files of another installation.
     func deployment(installation: String) -> String {
         let instances: [String] = plan.voice?.machines.map(instanceURL) ?? []
         return """
             # Read by tandem-deploy and tandem-activate. "host" is the destination for ssh, and may be USER@HOST.
             installation=\(installation)
+            release=\(FormatVersion.newest.floor)
             node=\(hasNode ? machine.node : "")
             host=\(machine.host.text)
             api=\(hasNode ? machine.apiURL : "")
