@@ -47,7 +47,7 @@ enum ImportTable {
         "Agents": Row(1, "Primitives RoutingProtocol"),
         "Customers": Row(1, "Primitives RoutingProtocol"),
         "Conversations": Row(1, "Primitives PhoneNumbers Customers"),
-        "CentreConfiguration": Row(1, "Primitives PhoneNumbers Customers"),
+        "CentreConfiguration": Row(1, "Primitives PhoneNumbers Customers Tables"),
         "WorkItems": Row(1, "Primitives Conversations"),
         "Routing": Row(1, "Agents CentreConfiguration Conversations Queues WorkItems"),
         "Consensus": Row(1, "Primitives"),
@@ -135,7 +135,8 @@ enum ImportTable {
             feature + " ConfigurationBatches Dispatch Expressions FlowEngine Hummingbird Imports Knowledge"
                 + " Drafts LanguageModels Reporting SaidValues Primitives Tables TextAnalysis JourneyEvents"
                 + " Alerts BusinessHours Cryptography GoogleAccounts"),
-        "Assist": Row(11, feature + " AgentScripts Bots Desktop Knowledge LanguageModels MessageStore TextAnalysis"),
+        "Assist": Row(
+            11, feature + " AgentScripts Bots Desktop Knowledge LanguageModels MessageStore Tables TextAnalysis"),
         "SCIM": Row(8, "JSONDocuments TandemSDK Foundation"),
         "Accounts": Row(
             9,
@@ -169,7 +170,7 @@ enum ImportTable {
         "BulkActions": Row(11, feature + " Labels"),
         "ConversationSearch": Row(
             11, feature + " Accounts Bots CustomerSearch Labels MessageStore Reporting TermSearch TextAnalysis"),
-        "AgentScripts": Row(10, feature + " DataActions Desktop Drafts Expressions"),
+        "AgentScripts": Row(10, feature + " DataActions Desktop Drafts Expressions Tables"),
         "WorkCapture": Row(
             10,
             feature + " Alerts Cryptography DataActions Expressions Hummingbird Imports PhoneNumbers TableFiles"
@@ -180,12 +181,13 @@ enum ImportTable {
             feature + " Accounts Alerts CPDFCanvas Cryptography CXlsxWriter Hummingbird MailFormat Reporting SystemMail"
                 + " TextFiles"),
         "FlowRuns": Row(
-            12, feature + " Alerts Bots FlowEngine Flows PhoneZones Reporting SaidValues TextAnalysis JourneyEvents"),
+            12,
+            feature + " Alerts Bots FlowEngine Flows PhoneZones Reporting SaidValues Tables TextAnalysis JourneyEvents"),
         "WebChat": Row(
             13,
             feature
                 + " Cryptography Desktop FlowEngine FlowRuns Hummingbird MessageStore Primitives Reporting BusinessHours JourneyEvents"
-                + " Knowledge Alerts Push TextAnalysis"
+                + " Knowledge Alerts Flows Push TextAnalysis"
         ),
         "CoBrowse": Row(14, feature + " Hummingbird Reporting WebChat JourneyEvents"),
         "Engagement": Row(
@@ -225,11 +227,11 @@ enum ImportTable {
             13,
             feature
                 + " Alerts Bots ConsentReplies Cryptography Desktop FlowEngine FlowRuns Hummingbird MessageStore Reporting"
-                + " TextAnalysis Webhooks BusinessHours PhoneNumbers"),
+                + " Tables TextAnalysis Webhooks BusinessHours PhoneNumbers"),
         "Mail": Row(
             14,
             adapter + " Alerts CCurl Desktop FlowRuns HTMLText Logging MailAddresses MailFormat NIOCore NIOPosix"
-                + " Primitives ServerRuntime TextAnalysis"),
+                + " Primitives ServerRuntime Tables TextAnalysis"),
         "SMS": Row(14, adapter + " NIOCore NIOPosix PhoneNumbers"),
         "Messengers": Row(14, adapter + " Webhooks"),
         "ConsentReplies": Row(0, "Foundation"),
@@ -327,7 +329,8 @@ enum ImportTable {
     private static let edgesInARow: Set<String> = [
         "ContactCentre Cluster", "Scenarios RuleDocuments", "RoutingProtocol RoutingModel", "Queues RoutingProtocol",
         "Agents RoutingProtocol", "Customers RoutingProtocol", "Conversations Customers",
-        "CentreConfiguration Customers", "Routing Agents", "Routing CentreConfiguration", "Routing Conversations",
+        "CentreConfiguration Customers", "CentreConfiguration Tables", "Routing Agents", "Routing CentreConfiguration",
+        "Routing Conversations",
         "Routing Queues", "Routing WorkItems", "WorkItems Conversations", "DecisionDocuments DecisionTables",
         "DecisionDocuments Tables", "LanguageModels Alerts", "Reporting BusinessHours", "Languages AppCore",
     ]

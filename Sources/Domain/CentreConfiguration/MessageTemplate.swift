@@ -1,4 +1,5 @@
 public import Primitives
+import Tables
 
 /// A text for a customer with placeholders for profile data, as in `Dear {{name|customer}}`.
 ///
@@ -85,7 +86,8 @@ public struct MessageTemplate: Sendable, Equatable, WireValue {
 
     private func value(of field: Field, _ profile: CustomerProfile?, _ queue: QueueID) -> String? {
         switch field {
-        case .name: profile?.name
+        case .name:
+            PersonName.full(name: profile?.name.map { String($0.prefix(Self.longestValue)) }, first: nil, last: nil)
         case .segment: profile?.segment
         case .queue: queue.key
         case .attribute(let name): profile?.attributes.first { $0.name == name }?.value

@@ -1,5 +1,6 @@
 import FlowEngine
 import JSONDocuments
+import Tables
 import TandemSDK
 
 /// Builds the variable `customer`. This is a run's only access to a customer's record.
@@ -76,7 +77,8 @@ extension RunEffects {
         let status = JSONValue.fields(["verified": .flag(isProved), "basis": basis.map { .text($0.rawValue) }])
         func described(_ record: JSONValue?, _ contacts: [JSONValue]) -> JSONValue {
             var profile = status
-            for name in ["id", "name", "segment", "attributes"] { profile = profile.setting(name, to: record?[name]) }
+            for name in ["id", "segment", "attributes"] { profile = profile.setting(name, to: record?[name]) }
+            profile = profile.setting("name", to: record?["name"]?.text.map { .text(PersonName($0).full) })
             for name in Self.identifiers {
                 let given = contacts.lazy.compactMap { $0[name] }.first
                 profile = profile.setting(name, to: given ?? record?[name + "s"]?.list?.first)

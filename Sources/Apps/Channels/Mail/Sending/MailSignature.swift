@@ -3,6 +3,7 @@ import Channels
 import HTMLText
 import JSONDocuments
 import MailFormat
+import Tables
 
 /// The signature of an agent or a mailbox. An agent's own replaces that of the mailbox.
 struct MailSignature: APIModel {
@@ -83,7 +84,7 @@ struct MailSignature: APIModel {
 
     private static func values(agent: String, mailbox: Mailbox?) -> [String: String] {
         [
-            "agent.name": agent, "agent.firstName": String(agent.split(separator: " ").first ?? ""),
+            "agent.name": PersonName(agent).full, "agent.firstName": PersonName(agent).first ?? PersonName(agent).full,
             "mailbox.name": mailbox?.name ?? "", "mailbox.address": mailbox?.address ?? "",
         ]
     }

@@ -1,5 +1,6 @@
 import Foundation
 import MailAddresses
+import Tables
 
 /// Reads names and email addresses from pasted text: a mail's recipients, rows of a sheet, or one address a line.
 package struct PastedPeople {
@@ -45,7 +46,7 @@ package struct PastedPeople {
             // Outlook separates people with semicolons, and leaves out the address of one that it has not resolved.
             let parts = Self.split(line[start..<word.startIndex], at: ";")
             for part in parts.dropLast() where !Self.trimmed(part).isEmpty { add(part, name: "") }
-            add(word, name: Self.inUsualOrder(Self.trimmed(parts.last ?? "")))
+            add(word, name: PersonName(Self.trimmed(parts.last ?? "")).full)
             start = word.endIndex
         }
         for part in Self.split(line[start...], at: ";").dropFirst() where !Self.trimmed(part).isEmpty {
@@ -67,8 +68,7 @@ package struct PastedPeople {
     /// Without headings, the name is the first cell with letters, or two neighbours of one word each.
     private func name(inRow cells: [String]) -> String {
         if let nameColumns {
-            return Self.inUsualOrder(
-                nameColumns.filter(cells.indices.contains).map { cells[$0] }.joined(separator: " "))
+            return PersonName(nameColumns.filter(cells.indices.contains).map { cells[$0] }.joined(separator: " ")).full
         }
         let names = cells.map { cell in
             cell.split(whereSeparator: \.isWhitespace).filter { !$0.contains("@") }.joined(separator: " ")
@@ -77,7 +77,7 @@ package struct PastedPeople {
         guard let first = names.firstIndex(where: isName) else { return "" }
         let pair = names[first...].prefix(2)
         let isSplit = pair.allSatisfy(isName) && !names[first].contains(" ")
-        return isSplit ? pair.joined(separator: " ") : Self.inUsualOrder(names[first])
+        return isSplit ? pair.joined(separator: " ") : PersonName(names[first]).full
     }
 
     private static func nameColumns(among headings: [String]) -> [Int]? {
@@ -106,11 +106,6 @@ package struct PastedPeople {
     }
 
     /// Makes “Anna Berg” of “Berg, Anna”.
-    private static func inUsualOrder(_ name: String) -> String {
-        let parts = name.split(separator: ",").map(trimmed)
-        return parts.count == 2 ? "\(parts[1]) \(parts[0])" : name
-    }
-
     private static func words(in line: Substring) -> [Substring] {
         line.split { $0.isWhitespace || separators.contains($0) }
     }

@@ -4,6 +4,7 @@ import JSONDocuments
 import Languages
 import Localization
 import MessageStore
+import Tables
 import TandemSDK
 
 /// Drafts, rewrites and translations for the agent who handles a conversation. None of them sends a message.
@@ -69,17 +70,17 @@ struct WritingRoutes: Sendable {
             result.id = id
             result.fillPlaceholders(where: Placeholders.isAgentName, with: agentName)
             if result.hasPlaceholder(where: Placeholders.isCustomerName) {
-                let name = await customerName()
+                let name = await customerName().map { PersonName($0).full }
                 result.fillPlaceholders(where: Placeholders.isCustomerName, with: name)
             }
             try await store.finish(id, origin: result.origin, hasWarnings: !result.warnings.isEmpty)
             return result
         }
 
-        /// A visitor is addressed by the name that they gave. A record that they have only claimed is not used.
+        /// A visitor is addressed by the name that they gave. The record's name needs a proof.
         private func customerName() async -> String? {
             if let given = turn.conversation.attributes["visitorName"]?.nonBlank { return given }
-            guard let id = turn.conversation.customerId, turn.conversation.customerUnverified != true else {
+            guard let id = turn.conversation.customerId, turn.conversation.mayAddressByRecord else {
                 return nil
             }
             return try? await turn.cluster.customerRecords([id]).first?.name
@@ -159,4 +160,9 @@ struct WritingRoutes: Sendable {
         return Request(
             id: id, turn: turn, copilot: own.copilot, model: model, store: store, agentName: reader.user.name)
     }
+}
+
+extension Conversation {
+    /// Whether the person is proved, or is the one whom the centre has chosen to write to.
+    fileprivate var mayAddressByRecord: Bool { customerProved == true || customerBasis == .contactedAddress }
 }

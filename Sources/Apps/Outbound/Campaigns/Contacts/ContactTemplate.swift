@@ -1,5 +1,6 @@
 import Expressions
 import JSONDocuments
+import Tables
 
 /// A text with a contact's values. `{{name}}` needs a value, `{{contact.name}}` may be empty, and `{{name|customer}}`
 /// has a fallback.
@@ -18,8 +19,10 @@ package struct ContactTemplate: Sendable {
 
     /// - Parameter numbers: formats the results, so that expressions still get the stored values.
     package func render(
-        _ values: [String: String], numbers: NumberStyle?, escape: (String) -> String = { $0 }
+        _ stored: [String: String], numbers: NumberStyle?, escape: (String) -> String = { $0 }
     ) throws(Failure) -> String {
+        var values = stored
+        if let name = stored["name"], name.contains(",") { values["name"] = PersonName(name).full }
         var optional = values
         for path in template.requiredReferences.map(\.path) {
             if path[0] != "contact" {
