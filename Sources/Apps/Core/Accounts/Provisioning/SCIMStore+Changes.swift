@@ -106,10 +106,6 @@ extension SCIMStore {
         guard try await transaction.query("SELECT FROM scim_resources WHERE id = \(user.id)").isEmpty else {
             throw SCIMError(.uniqueness, "Another User has this userName.")
         }
-        if try await users.roles.include(.admin, among: user.roles, in: transaction) {
-            throw SCIMError(
-                .uniqueness, "This userName belongs to a local administrator, which SCIM does not take over.")
-        }
         return user.id
     }
 
@@ -121,7 +117,8 @@ extension SCIMStore {
         try await users.editing(id, by: author, in: transaction) { user in
             guard var new else { return try await users.write(id, nil, nil, in: transaction) }
             // The first sign-on links by name, so a rename would give this account to another person.
-            if let user, user.issuers.isEmpty, user.username != new["userName"]?.text?.cleaned,
+            if let user, user.issuers.isEmpty,
+                user.username.lowercased() != new["userName"]?.text?.cleaned.lowercased(),
                 try await users.roles.include(.admin, among: user.roles, in: transaction)
             {
                 throw SCIMError(.mutability, "SCIM cannot rename a local administrator before the first sign-on.")
