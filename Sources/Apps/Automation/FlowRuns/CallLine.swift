@@ -14,6 +14,8 @@ package protocol CallLine: Sendable {
     func finishSpeaking() async throws
     /// Returns this long after all that is queued has been spoken.
     func pause(seconds: Double) async throws
+    /// Returns why the line must not carry a secret; nil if it may.
+    func exposure() async throws -> String?
     /// Returns the caller's answer, which may interrupt the question.
     func listen(_ listening: Listening) async throws -> FlowInput
     /// - Parameters:

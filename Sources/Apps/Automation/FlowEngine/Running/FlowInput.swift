@@ -8,6 +8,8 @@ package enum FlowInput: Sendable {
     case silence
     /// A caller's speech could not be transcribed, for this reason.
     case unheard(String)
+    /// A sensitive question was not asked, because others could hear the answer. The text says why.
+    case exposed(String)
     case result(FlowResult)
 
     /// The result; any other input counts as a plain success.
@@ -17,7 +19,7 @@ package enum FlowInput: Sendable {
 
     func isAwaited(in status: FlowStatus) -> Bool {
         switch self {
-        case .message, .silence, .unheard: status == .message
+        case .message, .silence, .unheard, .exposed: status == .message
         case .timeout: status == .message || status == .timer
         case .result: status == .result
         }
@@ -37,8 +39,8 @@ package struct FlowResult: Sendable {
     /// See ``FlowTransfer/decision``.
     package var decision: JSONValue?
     package var bot: BotReply?
-    /// Whether a called flow has computed the value from the record of a customer who is not proved.
-    var isFromRecord = false
+    /// The ``ProofNeeds`` of a called flow's outputs.
+    var needs: Set<String> = []
 
     package init(exit: String = "next", value: JSONValue = .null) {
         self.exit = exit

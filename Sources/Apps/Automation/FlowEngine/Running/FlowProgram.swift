@@ -89,6 +89,7 @@ package struct FlowProgram: Sendable {
         state.versions = .object(latest.map { .init($0.id, .whole($0.version)) })
         var turn = Turn(program: self, now: now, state: state)
         turn.completeTimeZone()
+        turn.readWithheldAttributes()
         return turn.run(.enter)
     }
 

@@ -12,8 +12,8 @@ package struct FlowState: Sendable {
         var place: FlowPlace
         var variables: JSONValue
         var sensitive = SensitivePaths()
-        /// The variables that were computed from the record of a customer who is not proved.
-        var recordVariables: Set<String> = []
+        /// Those of the variables.
+        var needs = ProofNeeds()
         /// The state of the bot of each step, which can hold sensitive values.
         var dialogs: JSONValue = [:]
         /// The bot step whose task is in progress.
@@ -31,8 +31,10 @@ package struct FlowState: Sendable {
     var callers: [Frame]
     /// The built-in variables.
     var context: JSONValue
-    /// The conversation's attributes that were computed from the record of a customer who is not proved.
-    var recordAttributes: Set<String>
+    /// Those of the conversation's attributes.
+    var attributeNeeds: ProofNeeds
+    /// Those of the customer's identifiers that a step has taken from other values.
+    var customerNeeds: ProofNeeds
     /// The version of each called flow that was the latest at the start.
     var versions: JSONValue
     /// The decisions of tables by the call depth and the variable that has their outputs, oldest first.
@@ -69,7 +71,8 @@ package struct FlowState: Sendable {
         frame = Frame(json: json["frame"] ?? .null)
         callers = json.items(at: "callers").map(Frame.init(json:))
         context = .object(json.entries(at: "context"))
-        recordAttributes = Set(json.strings(at: "recordAttributes"))
+        attributeNeeds = ProofNeeds(json: json["attributeNeeds"])
+        customerNeeds = ProofNeeds(json: json["customerNeeds"])
         versions = .object(json.entries(at: "versions"))
         decisions = .object(json.entries(at: "decisions"))
         attempts = json.int(at: "attempts") ?? 0
@@ -88,8 +91,8 @@ package struct FlowState: Sendable {
             "decisions": decisions, "attempts": .whole(attempts), "stepCount": .whole(stepCount),
             "stepsWithoutAnswer": .whole(stepsWithoutAnswer), "isWithBot": .flag(isWithBot),
             "candidates": .texts(candidates), "saidDates": .texts(saidDates), "saidLanguage": .text(saidLanguage),
-            "hasMultilingualBot": .flag(hasMultilingualBot), "recordAttributes": .texts(recordAttributes.sorted()),
-            "botAsksForConsent": .flag(botAsksForConsent),
+            "hasMultilingualBot": .flag(hasMultilingualBot), "attributeNeeds": attributeNeeds.json,
+            "customerNeeds": customerNeeds.json, "botAsksForConsent": .flag(botAsksForConsent),
         ]
     }
 
@@ -108,9 +111,14 @@ package struct FlowState: Sendable {
         self.status = status
         frame.variables = frame.sensitive.masking(frame.variables)
         frame.dialogs = [:]
+        // A need can be a sensitive answer.
+        frame.needs = ProofNeeds()
+        attributeNeeds = ProofNeeds()
+        customerNeeds = ProofNeeds()
         for index in callers.indices {
             callers[index].variables = [:]
             callers[index].dialogs = [:]
+            callers[index].needs = ProofNeeds()
         }
     }
 }
@@ -120,7 +128,7 @@ extension FlowState.Frame {
         place = FlowPlace(flow: json.string("flow"), version: json.int(at: "version") ?? 0, step: json.string("step"))
         variables = .object(json.entries(at: "variables"))
         sensitive = SensitivePaths(paths: Set(json.strings(at: "sensitive")))
-        recordVariables = Set(json.strings(at: "recordVariables"))
+        needs = ProofNeeds(json: json["needs"])
         dialogs = .object(json.entries(at: "dialogs"))
         taskOf = json["taskOf"]?.text
     }
@@ -129,7 +137,7 @@ extension FlowState.Frame {
         [
             "flow": .text(place.flow), "version": .whole(place.version), "step": .text(place.step),
             "variables": variables, "sensitive": .texts(sensitive.paths.sorted()), "dialogs": dialogs,
-            "taskOf": taskOf.map(JSONValue.text) ?? .null, "recordVariables": .texts(recordVariables.sorted()),
+            "taskOf": taskOf.map(JSONValue.text) ?? .null, "needs": needs.json,
         ]
     }
 }

@@ -86,12 +86,21 @@ extension FlowProgram {
         let offersYes = step.fields.items(at: "options").contains {
             phrases.isYes(Words.of($0.string("label")).first ?? "")
         }
-        if state.isWithBot ? state.botAsksForConsent : step.fields["answer"] == "yesNo" || offersYes {
+        let flow = flows[FlowVersion(state.place)]
+        let leadsToConsent = step.exits.contains { flow?[$0.target]?.recordsConsent == true }
+        let isConfirmation = step.fields["answer"] == "yesNo" || offersYes || leadsToConsent
+        if state.isWithBot ? state.botAsksForConsent : isConfirmation {
             listening.consentPhrases = phrases
         }
         if step.kind is CardMenuStep.Type, let deck = try? CardMenuStep.deck(of: step, in: state, self) {
             listening.offer(deck.message.names)
         }
         return listening
+    }
+}
+
+extension Step {
+    fileprivate var recordsConsent: Bool {
+        kind is ConsentStep.Type && fields.string("action") == ConsentRequest.Action.record.rawValue
     }
 }

@@ -78,6 +78,10 @@ struct Question {
             if let value = reading.value { return accept(value, &turn) }
             if step.fields["sensitive"] != true { candidates = reading.candidates }
         case .unheard(let reason): turn.warn(reason)
+        case .exposed(let reason):
+            turn.warn(reason)
+            turn.save(.null, at: step)
+            return .exit(exit)
         case .silence: exit = "timeout"
         case .timeout, .result:
             exit = "timeout"

@@ -7,7 +7,7 @@ extension Turn {
         state.frame.variables = state.frame.variables.setting(name, to: value)
         state.setDecision(nil, for: name)
         state.frame.sensitive.remove(name)
-        state.frame.recordVariables.remove(name)
+        state.frame.needs[name] = []
         if isSensitive { state.frame.sensitive.paths.insert(name) }
     }
 
@@ -114,7 +114,7 @@ extension Turn {
             throw StepFailure("\(path): a sensitive value cannot be used here")
         }
         var variables: [String: JSONValue] = [:]
-        let isWithheld = readsRecord(reads) && step.isTold(below: path)
+        let isWithheld = withholds(reads) && step.isTold(below: path)
         for name in Set(reads.map(\.variable.name)) {
             let blank = program.flows[FlowVersion(state.place)]?.blanks[name]
             let isOrganization = name == FlowOrganization.variable && blank == nil

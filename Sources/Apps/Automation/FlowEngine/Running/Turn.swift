@@ -64,9 +64,9 @@ struct Turn {
         if result.isFailure { throw StepFailure(result.detail ?? "The step failed.") }
         if let warning = result.warning { warn(warning) }
         if let name = step.fields["saveAs"]?.text {
-            let isFromRecord = result.isFromRecord || (step.kind is DataActionStep.Type && readsRecord(step.reads))
+            let needs = result.needs.union(needs(ofResultOf: step))
             assign(result.value, to: name)
-            if isFromRecord { state.frame.recordVariables.insert(name) }
+            state.frame.needs[name] = needs
             state.frame.sensitive.paths.formUnion(result.sensitiveFields.map { "\(name).\($0)" })
             state.setDecision(result.decision, for: name)
         }
@@ -126,6 +126,7 @@ struct Turn {
             let transition =
                 try input.map { try step.kind.resume(step, with: $0, &self) } ?? step.kind.enter(step, &self)
             if state.frame.variables != before.frame.variables || state.context != before.context {
+                listWithheldAttributes()
                 try normalizeState()
             }
             return transition

@@ -66,7 +66,9 @@ enum AuthenticateStep: StepKind {
         .next, StepField.exit("unidentified", "Not identified", "The step after the last wrong identifier.").required,
         .exit("unverified", "Not verified", "The step after the last wrong code.", fallback: "unidentified"),
         .exit("optOut", "Opted out", "The step if the customer presses * or refuses.", fallback: "unidentified"),
-        .exit("failure", "Failure", "The step if a data action fails.", fallback: "unidentified"),
+        .exit(
+            "failure", "Failure", "The step if a data action fails, or an unencrypted call cannot take the code.",
+            fallback: "unidentified"),
     ]
 
     static func enter(_ step: Step, _ turn: inout Turn) throws -> Transition {
@@ -92,6 +94,9 @@ enum AuthenticateStep: StepKind {
         switch input {
         case .result(let result): return try take(result, at: stage, step, &turn)
         case .timeout: return giveUp(stage, &turn)
+        case .exposed(let reason):
+            turn.warn(reason)
+            return leave(by: "failure", because: "unencrypted", &turn)
         case .message("*"): return leave(by: "optOut", because: "optOut", &turn)
         case .message(let text) where turn.isRefusal(text, of: .digits, readAs: turn.reader(of: text).answer(.digits)):
             return leave(by: "optOut", because: "optOut", &turn)

@@ -51,7 +51,7 @@ enum BotStep: StepKind {
         case .message(let text): return try request(step, message: text, &turn)
         case .silence: return try request(step, message: "", &turn)
         case .timeout: return .exit("timeout")
-        case .unheard(let reason): result = .failure(reason)
+        case .unheard(let reason), .exposed(let reason): result = .failure(reason)
         case .result(let given): result = given
         }
         guard let reply = result.bot else {

@@ -22,7 +22,7 @@ enum CallFlowStep: StepKind {
         }
         let inputs = try turn.object("inputs", of: step)
         var frame = called.flow.firstFrame(as: called.version, inputs: inputs)
-        frame.recordVariables = turn.namesReadingRecord(in: "inputs", of: step)
+        frame.needs = turn.needs(byNameIn: "inputs", of: step)
         turn.state.call(frame, from: step)
         return .enter
     }

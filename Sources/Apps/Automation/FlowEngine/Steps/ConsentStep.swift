@@ -4,7 +4,8 @@ enum ConsentStep: StepKind {
         summary: "Records, revokes or checks the customer's consent to a campaign purpose.",
         description: """
             The record names the flow and the conversation. A consent lasts for its purpose's validity, and does not \
-            lift an opt-out.
+            lift an opt-out. Recording one fails unless the person has proved to own the address, or the centre has \
+            reached them at it.
             """,
         example: #"{"purpose": "offers", "channel": "voice", "address": "{{customer.phone}}", "failure": "agent"}"#,
         fields: [
@@ -19,9 +20,12 @@ enum ConsentStep: StepKind {
             ).required,
             StepField.template("address", "Address", "The phone number or email address.").required.expecting(.text),
             .template("evidence", "Evidence", "The question and the answer. Default: the purpose's wording."),
+            StepField(
+                "verified", "Verified", .flag,
+                "Set it if earlier steps have proved that the address is the person's own."),
             .next,
             .exit("missing", "No consent", "The step if a check finds no valid consent.", fallback: "failure"),
-            .exit("failure", "Failure", "The step if the address or the purpose cannot be used.").required,
+            .exit("failure", "Failure", "The step if the address is not proved, or a value cannot be used.").required,
         ], awaits: .result, kinds: FlowKind.withCustomer)
 
     static func enter(_ step: Step, _ turn: inout Turn) throws -> Transition {
@@ -34,6 +38,9 @@ enum ConsentStep: StepKind {
             action: action, purpose: step.fields.string("purpose"), channel: channel,
             address: channel == "email" ? address : try turn.phoneNumber(in: address),
             evidence: try turn.text("evidence", of: step))
+        guard action != .record || step.fields["verified"] == true || turn.owns(address: request.address) else {
+            throw StepFailure("No consent was recorded, because the person has not proved to own the address.")
+        }
         return turn.request(.consent(request))
     }
 }

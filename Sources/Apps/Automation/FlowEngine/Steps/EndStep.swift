@@ -14,7 +14,7 @@ enum EndStep: StepKind {
         }
         var result = FlowResult(value: try turn.object("outputs", of: step))
         result.decision = turn.state.decision(readBy: step.reads)
-        result.isFromRecord = turn.readsRecord(step.reads)
+        result.needs = turn.needs(of: step.reads)
         turn.state.returnToCaller()
         return .resume(.result(result))
     }

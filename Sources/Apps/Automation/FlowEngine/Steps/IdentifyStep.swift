@@ -36,6 +36,12 @@ enum IdentifyStep: StepKind {
 
     static func resume(_ step: Step, with input: FlowInput, _ turn: inout Turn) throws -> Transition {
         let found = input.result.value
+        // An identifier from a record or another system is none that the person gave.
+        var needs = found["verified"] == true ? ProofNeeds() : turn.state.customerNeeds
+        for field in identifiers where found["verified"] == false && step.fields[field.name] != nil {
+            needs[field.name] = turn.needs(of: step.reads(below: field.name))
+        }
+        turn.state.customerNeeds = needs
         // Only a rehearsal's result has neither field.
         if let earlier = turn.state.context["customer"]?["id"], found["id"] ?? found["verified"] ?? earlier != earlier {
             // The gaps in this profile must not be filled from another customer's.

@@ -16,15 +16,15 @@ enum SetStep: StepKind {
 
     static func enter(_ step: Step, _ turn: inout Turn) throws -> Transition {
         let sensitive = turn.state.frame.sensitive
-        let fromRecord = turn.namesReadingRecord(in: "variables", of: step)
+        let needs = turn.needs(byNameIn: "variables", of: step)
         for member in try turn.value("variables", of: step).members ?? [] {
             let reads = step.reads(below: "variables/\(member.name.pointerEscaped)")
             turn.assign(member.value, to: member.name, isSensitive: sensitive.cover(reads))
+            turn.state.frame.needs[member.name] = needs[member.name]
         }
-        turn.state.frame.recordVariables.formUnion(fromRecord)
         let attributes = try turn.value("attributes", of: step)
-        turn.state.recordAttributes = turn.state.recordAttributes.subtracting((attributes.members ?? []).map(\.name))
-            .union(turn.namesReadingRecord(in: "attributes", of: step))
+        let attributeNeeds = turn.needs(byNameIn: "attributes", of: step)
+        for name in (attributes.members ?? []).map(\.name) { turn.state.attributeNeeds[name] = attributeNeeds[name] }
         turn.setAttributes(attributes)
         return .next
     }

@@ -114,6 +114,9 @@ struct RunJob {
                 if line == nil, .now - began > Self.workLimit { return try await sleep(until: services.now) }
                 if let inputs = progress.opening?.inputs {
                     try await readOpening(inputs)
+                } else if progress.isAboutToAskForSecret, let reason = try await line?.exposure() {
+                    progress.withdrawQuestion(because: reason, of: program, now: services.now)
+                    try await save()
                 } else if let effect = progress.pending.first {
                     try await perform(effect)
                 } else if let line {

@@ -148,6 +148,17 @@ struct RunProgress: Codable {
         adopt(program.step(flow, input, now: now), of: program, now: now)
     }
 
+    /// Whether the next effect is a sensitive question, or that question is open.
+    var isAboutToAskForSecret: Bool {
+        guard flow.expectsSensitiveMessage, pending.first?.isMessage != false else { return false }
+        return !pending.dropFirst().contains(where: \.isMessage)
+    }
+
+    mutating func withdrawQuestion(because reason: String, of program: FlowProgram, now: Date) {
+        pending.removeAll { if case .timer = $0 { true } else { $0.isMessage } }
+        step(.exposed(reason), of: program, now: now)
+    }
+
     /// Drops the open step. Its idempotency key is not used again, and the path continues.
     mutating func restart(_ program: FlowProgram, context: JSONValue, now: Date) {
         pending = []

@@ -90,8 +90,10 @@ struct CallerFlows {
         for turn in 0... {
             var input: FlowInput?
             let voice = program.voice(in: progress.state)
+            let exposure = progress.state.expectsSensitiveMessage ? try await caller.exposure() : nil
             for action in progress.actions {
                 switch action {
+                case .say where exposure != nil: break
                 case .say(let text, let choices):
                     await line.say(program.spoken(text, choices: choices, in: voice, state: progress.state))
                 case .show(let message): await line.say(message.spoken(in: voice))
@@ -113,7 +115,9 @@ struct CallerFlows {
                 }
             }
             session.wake()
-            if var listening = program.listening(in: progress.state) {
+            if let exposure {
+                input = .exposed(exposure)
+            } else if var listening = program.listening(in: progress.state) {
                 listening.acceptsSpeech = false
                 listening.needsSpeech = false
                 session.dialogue.secureStage = "question"

@@ -2,7 +2,7 @@ import Asterisk
 import CallControl
 import PhoneSetup
 
-/// Decides whether a caller's line may carry a card.
+/// Decides whether a caller's line may carry a card, a PIN or another secret.
 enum CallerPrivacy {
     /// Returns why others on the network could read the caller's keys or hear them read back; nil if they cannot.
     static func exposure(of channel: String, in session: isolated CallSession) async throws -> String? {
@@ -19,7 +19,7 @@ enum CallerPrivacy {
             return nil
         }
         guard let id = caller.trunk else { return "The call is not encrypted. Give the desk phone TLS and SRTP." }
-        exchange.guards.noteRefusedPayment(on: id, now: session.now)
+        exchange.guards.noteRefusedSecret(on: id, now: session.now)
         return "The call on the trunk \"\(trunk?.name ?? id)\" is not encrypted. \(remedy)"
     }
 

@@ -21,7 +21,7 @@ final class CallGuards: Sendable {
     private let refusals = Mutex<[String: Trouble]>([:])
     /// The latest call over a limit, by caller.
     private let excesses = Mutex<[String: Trouble]>([:])
-    /// The latest payment that was refused for lack of encryption, by trunk.
+    /// The latest payment or sensitive question that was refused for lack of encryption, by trunk.
     private let exposures = Mutex<[String: Trouble]>([:])
     /// The latest request of an incoming call that has not reached the peer, by trunk.
     private let undelivered = Mutex<[String: Trouble]>([:])
@@ -37,7 +37,7 @@ final class CallGuards: Sendable {
         excesses.withLock { $0[caller] = Trouble(text: text, time: now) }
     }
 
-    func noteRefusedPayment(on trunk: String, now: Date) {
+    func noteRefusedSecret(on trunk: String, now: Date) {
         exposures.withLock { $0[trunk] = Trouble(text: CallerPrivacy.remedy, time: now) }
     }
 
@@ -56,7 +56,7 @@ final class CallGuards: Sendable {
             guard let trunk = plan.trunks[id], trunk.isPrivate != true else { return nil }
             return Alert(
                 key: "voice/unencrypted/\(id)", severity: .critical,
-                title: "Card payments on the trunk \(trunk.name) are refused",
+                title: "Card payments and PINs on the trunk \(trunk.name) are refused",
                 detail: "A call was not encrypted. \(trouble.text)", link: "/admin/trunks/\(id)", audience: audience)
         }
         let unreachable: [Alert] = undelivered.withLock { recent(&$0) }.compactMap { id, trouble in
