@@ -20,7 +20,9 @@ private func entry(due: String? = "25.00", _ fields: String = "") throws -> Card
 }
 
 extension CardEntry.Question {
-    fileprivate var english: [String] { texts.flatMap(\.parts).map { $0.text(from: .shipped, in: .english) } }
+    fileprivate var english: [String] {
+        (texts + [confirmation].compactMap(\.self)).flatMap(\.parts).map { $0.text(from: .shipped, in: .english) }
+    }
 }
 
 extension CardEntry {

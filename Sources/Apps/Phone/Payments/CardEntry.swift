@@ -13,6 +13,8 @@ package struct CardEntry: Sendable {
         /// Spoken in order. Each digit of a card is a text of its own, so that no sound holds more than one.
         package var texts: [SpokenMessage]
         package var maximumKeys: Int
+        /// The request to confirm the texts. It follows them, and no earlier key answers it.
+        package var confirmation: SpokenMessage?
     }
 
     package enum Step: Equatable, Sendable {
@@ -126,7 +128,7 @@ package struct CardEntry: Sendable {
         let value =
             field == .amount ? [amount?.spoken(in: language) ?? ""] : values[field, default: ""].map(String.init)
         let entered = [SpokenMessage(SpokenText.Card.readBack)] + value.map { SpokenMessage($0) }
-        return Question(texts: entered + [SpokenMessage(SpokenText.Card.confirmation)], maximumKeys: 1)
+        return Question(texts: entered, maximumKeys: 1, confirmation: SpokenMessage(SpokenText.Card.confirmation))
     }
 
     private var request: Question {

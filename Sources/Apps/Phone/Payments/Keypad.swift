@@ -8,8 +8,6 @@ package protocol Keypad: Sendable {
     func exposure() async throws -> String?
     /// Speaks the texts, and returns the keys; nil after silence.
     func ask(_ question: CardEntry.Question) async throws -> String?
-    /// Drops the keys that the caller has typed ahead.
-    func clearKeys() async
     func say(_ message: SpokenMessage) async throws
     /// Reports the field that the caller is at, or `charging`.
     func show(stage: String) async

@@ -121,8 +121,6 @@ package struct PaymentSession: Sendable {
     ) async throws -> Set<String>? {
         let earlier = try await earlierCharges(like: payment, application)
         guard !earlier.paid.isEmpty else { return [] }
-        // A key that was meant for the last field must not count as consent.
-        await keypad.clearKeys()
         let notice = SpokenMessage(
             payment.reference == nil ? SpokenText.Card.paidWithCard : SpokenText.Card.paidForReference)
         if application.hasUniqueReferences == true, earlier.isPaidWithSameCard {
@@ -130,7 +128,7 @@ package struct PaymentSession: Sendable {
             return nil
         }
         let question = CardEntry.Question(
-            texts: [notice, SpokenMessage(SpokenText.Card.repeatQuestion)], maximumKeys: 1)
+            texts: [notice], maximumKeys: 1, confirmation: SpokenMessage(SpokenText.Card.repeatQuestion))
         for _ in 0..<Self.repeatQuestionLimit {
             let key = try await keypad.ask(question)
             if key == "1" { return earlier.paid }

@@ -128,6 +128,11 @@ actor CallerLine {
         return !hasFailed
     }
 
+    /// Returns when the first of the queued sentences has been spoken.
+    func finishSentence() async throws {
+        try await changes.wait(upTo: Self.playLimit) { [first = queue.first] in queue.isEmpty || queue.first != first }
+    }
+
     /// Drops the keys that the caller presses during the queued texts and until a pause after them.
     func discardKeys() async throws {
         try await finishSpeaking()
@@ -333,6 +338,7 @@ actor CallerLine {
                 hasFailed = hasFailed || !isPlayed
                 hasEarlyKey = !keys.isEmpty
                 queue.removeFirst()
+                changes.notify()
             }
         }
         player = nil

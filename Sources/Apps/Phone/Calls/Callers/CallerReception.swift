@@ -150,10 +150,11 @@ struct CallerReception {
         case .off: return .off
         case .announce: return try await line.announce(SpokenText.recordingNotice) ? .on : .off
         case .ask:
-            // A key that was typed ahead for a menu is no consent.
+            // A key that was pressed before the end of the question is no consent.
             try await line.finishSpeaking()
-            await line.clearKeys()
             await line.say(SpokenText.recordingQuestion)
+            try await line.finishSentence()
+            await line.clearKeys()
             return try await line.keys(upTo: 1, seconds: Self.answerSeconds) == "1" ? .on : .refused
         }
     }

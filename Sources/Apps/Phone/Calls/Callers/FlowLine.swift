@@ -27,7 +27,6 @@ struct FlowLine: CallLine, Keypad {
     func followLanguage(in attributes: [String: String]) async { await session.followLanguage(in: attributes) }
     func finishSpeaking() async throws { try await line.finishSpeaking() }
     func listen(_ listening: Listening) async throws -> FlowInput { try await line.listen(listening) }
-    func clearKeys() async { await line.clearKeys() }
     func exposure() async throws -> String? { try await CallerPrivacy.exposure(of: line.channel, in: session) }
     func show(stage: String) async { await session.show(secureStage: stage) }
 
@@ -40,6 +39,11 @@ struct FlowLine: CallLine, Keypad {
 
     func ask(_ question: CardEntry.Question) async throws -> String? {
         for text in question.texts { await line.say(text) }
+        if let request = question.confirmation {
+            try await line.finishSpeaking()
+            await line.clearKeys()
+            await line.say(request)
+        }
         let keys = try await line.keys(upTo: question.maximumKeys, seconds: Self.cardSeconds, pause: Self.cardPause)
         return keys?.replacing("*", with: ".")
     }
