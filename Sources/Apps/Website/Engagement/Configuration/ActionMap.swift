@@ -55,7 +55,8 @@ package struct ActionMap: SitePart {
 
     struct OfferRoute: APIModel {
         static let rules = [
-            "conditions": FieldRule(note: "On the visit or the customer, as customer.lifetimeValue.", count: 1...10),
+            "conditions": FieldRule(
+                note: "On the visit, or with routeByClaim on the customer, as customer.segment.", count: 1...10),
             "queue": FieldRule(.identifier, references: "queues"),
         ]
 
@@ -90,6 +91,9 @@ package struct ActionMap: SitePart {
         "queue": FieldRule(.identifier, note: "For a chat, and for a bot that hands over.", references: "queues"),
         "skills": FieldRule(.identifier, standard: [], count: 0...20, unique: "", references: "skills"),
         "routes": FieldRule(note: "The first that matches replaces the queue.", standard: [], count: 0...20),
+        "routeByClaim": FieldRule(
+            title: "Route by typed addresses",
+            note: "Lets routes and the flow read the record of any customer whose address or number a visitor types."),
         "maxWaitSeconds": FieldRule(
             .integer(0...3_600), title: "Longest expected wait (seconds)", note: "A chat is not offered beyond it.",
             standard: 60),
@@ -126,6 +130,7 @@ package struct ActionMap: SitePart {
     let queue: String?
     let skills: [String]
     let routes: [OfferRoute]
+    let routeByClaim: Bool?
     let maxWaitSeconds: Int
     let flow: String?
     let maxRunsPerHour: Int?

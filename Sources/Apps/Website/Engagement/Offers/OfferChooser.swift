@@ -120,7 +120,9 @@ struct OfferChooser: Sendable {
 }
 
 extension ActionMap {
-    var usesCustomer: Bool { routes.contains { $0.conditions.contains { $0.field.hasPrefix("customer.") } } }
+    var usesCustomer: Bool {
+        routeByClaim == true && routes.contains { $0.conditions.contains { $0.field.hasPrefix("customer.") } }
+    }
 
     /// Returns the customer's segment and attributes under the names that routes test.
     static func customerFields(email: String?, phone: String?, _ services: Services) async throws -> [String: String] {

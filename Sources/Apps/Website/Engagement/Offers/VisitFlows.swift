@@ -67,7 +67,7 @@ struct VisitFlows: Sendable {
         if let sealed = run.sealed {
             flow = try await DetachedRun(sealed: sealed, for: run.owner, library, services)
         } else {
-            flow = try await start(run, of: map, context: context(snapshot, visitor, cluster))
+            flow = try await start(run, of: map, context: context(snapshot, visitor, map, cluster))
         }
         let division = flow.program.flow.division
         try await flow.advance(until: .now + Self.workLimit) { request, number in
@@ -101,12 +101,14 @@ struct VisitFlows: Sendable {
         return flow
     }
 
-    /// The visitor has only claimed the address, so the flow gets no name or identifier from the customer's record.
+    /// The visitor has only claimed the address, so the flow reads the record only by choice, and never its name.
     private func context(
-        _ visit: JSONValue, _ visitor: TrackedVisitor, _ cluster: TandemClient
+        _ visit: JSONValue, _ visitor: TrackedVisitor, _ map: ActionMap, _ cluster: TandemClient
     ) async throws -> JSONValue {
         var record: Customer?
-        if let id = visitor.customer { record = try await cluster.ifPresent { try await $0.customer(id) } }
+        if map.routeByClaim == true, let id = visitor.customer {
+            record = try await cluster.ifPresent { try await $0.customer(id) }
+        }
         let zone = visit["attributes"]?["timeZone"]?.text.flatMap { TimeZone.isName($0) ? $0 : nil }
         let texts: [String: String?] = ["id": record?.id, "segment": record?.segment, "timeZone": zone]
         let own: [String: String?] = [
