@@ -165,6 +165,7 @@ package enum Channels: ServiceLineSource, AfterAgentChannel, ConsentFeature {
         """,
         ConsentRecords.schema,
         "ALTER TABLE channel_outgoing ADD COLUMN open_attempts integer NOT NULL DEFAULT 0;",
+        AutomaticResponses.columns,
     ]
 
     package static func declare(in declarations: inout Registry.Declarations) {

@@ -59,6 +59,12 @@ struct NotificationRoutes: Sendable {
         let timeZone: String?
         let expiresInSeconds: Int?
 
+        /// What the recipient gets, and from whom.
+        var content: [String] {
+            [account, text, subject, html, template].map { $0 ?? "" }
+                + values.sorted { $0.key < $1.key }.flatMap { [$0.key, $0.value] }
+        }
+
         func problems() -> [FieldProblem] {
             var problems = TimeZone.problems(ofName: timeZone, at: "/timeZone")
             if (text?.nonBlank == nil) == (template == nil) {
@@ -142,9 +148,8 @@ struct NotificationRoutes: Sendable {
         guard address.contains("@") == (attempt.channel == .email) else {
             throw Problem.invalid("/to", "is not an address of the account's channel")
         }
-        if let key = call.idempotencyKey {
-            attempt.id = String("\(user.id) \(key)".digest.prefix(32))
-        }
+        let repeats = try RepeatedNotifications(input.content, to: address, from: user, services)
+        attempt.id = call.idempotencyKey.map { String("\(user.id) \($0)".digest.prefix(32)) } ?? repeats.newID()
         let queueDivision = try await check(input, context, user)
         attempt.address = address
         attempt.sender = context.account.ownAddress
@@ -165,7 +170,10 @@ struct NotificationRoutes: Sendable {
             lists: input.doNotContactLists, ignoredLists: input.ignoredDoNotContactLists,
             divisions: attempt.division == nil ? user.divisions : nil, times: input.callableTimes,
             timeZone: input.timeZone)
-        let stored = try await services.database.transaction { transaction in
+        let stored = try await services.database.transaction { transaction -> Attempt? in
+            if call.idempotencyKey == nil, let earlier = try await repeats.earlier(in: transaction) {
+                return try await AttemptStore(transaction).attempt(earlier)
+            }
             if try await NewAttempt.insert([attempt], now: services.now, in: transaction) > 0 {
                 try await outbox.add(parcel, campaign: nil, in: transaction)
             }

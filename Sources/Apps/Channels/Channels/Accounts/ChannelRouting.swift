@@ -44,9 +44,13 @@ package struct ChannelRouting: APIModel {
             title: "Return to the last agent", note: "A reply skips the flow if that agent is on queue.", standard: true
         ),
         "acknowledgement": response(
-            "Sent once for each new conversation. It can use {{name|fallback}} and {{subject}}."),
+            "Sent for a new conversation. It can use {{name|fallback}} and {{subject}}."),
         "closedMessage": response("Sent instead outside the opening hours. The conversation waits for opening."),
         "emergencyMessage": response("Sent instead while the service line has an emergency."),
+        "repeatResponseHours": FieldRule(
+            .integer(0...720), title: "Pause between identical responses (hours)",
+            note: "One person gets the same text only once in this time. "
+                + "Default: \(AutomaticResponses.usualPauseHours). With 0, each conversation gets it."),
         "customerLanguage": .language(
             note: "Of its customers and these texts, such as de. A customer's record takes precedence."),
         "translations": .translations,
@@ -64,6 +68,7 @@ package struct ChannelRouting: APIModel {
     let acknowledgement: String?
     let closedMessage: String?
     let emergencyMessage: String?
+    let repeatResponseHours: Int?
     let customerLanguage: String?
     let translations: Translations?
 

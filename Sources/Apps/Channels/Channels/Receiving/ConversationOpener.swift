@@ -6,6 +6,7 @@ import Foundation
 import JSONDocuments
 import Languages
 import Localization
+import Tables
 import TandemSDK
 
 /// Creates or reopens a thread's conversation. The thread's id makes this safe to repeat.
@@ -57,10 +58,14 @@ struct ConversationOpener {
         let isGreeted = conversation.messageCount ?? 0 == 0 && program == nil && isPrivate
         let greeting = isGreeted && !waitsForOpening ? conversation.treatment?.message?.nonBlank : nil
         let variant = routing.translations.translator(for: language)
+        let name = PersonName(thread.name ?? "").full
         let response =
             greeting.map(variant)
-            ?? template.map(variant)?.filling(["name": thread.name ?? "", "subject": message.subject ?? ""])
-        return (conversation.id, message.allowsAutomaticResponse ? response : nil)
+            ?? template.map(variant)?.filling(["name": name, "subject": message.subject ?? ""])
+        guard let response, message.allowsAutomaticResponse,
+            try await AutomaticResponses(thread: thread, context: context).admit(response, in: conversation.id)
+        else { return (conversation.id, nil) }
+        return (conversation.id, response)
     }
 
     /// Prefers the language in the customer's record to the account's.
