@@ -60,12 +60,6 @@ extension FlowLookups {
         {
             needed = []
         }
-        let members = try await activity.agents().agents.values.filter { $0.takesOffers && $0.queues.contains(queue) }
-        let all = try await abilities.all()
-        let able = members.filter { agent in
-            guard let own = all[agent.id], own.skills.isSuperset(of: needed) else { return false }
-            return media.isEmpty || !own.refusedMedia.isSuperset(of: media)
-        }
-        return (able.count, able.count { $0.routingStatus == .idle })
+        return try await queueStaffing.agents(of: queue, for: media, with: needed)
     }
 }

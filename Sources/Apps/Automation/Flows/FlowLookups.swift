@@ -15,15 +15,13 @@ package struct FlowLookups: Sendable {
     static let articleFields = ["article", "title", "url", "score", "passage", "excerpt"]
 
     let actions: DataActionRunner
-    let activity: SharedActivity
-    let abilities: AgentAbilities
+    let queueStaffing: QueueStaffing
     package let bots: BotRunner
     package let names: RoutingNames
 
     package init(_ services: Services) {
         actions = DataActionRunner(services)
-        activity = services.activity
-        abilities = AgentAbilities(services)
+        queueStaffing = QueueStaffing(services)
         bots = BotRunner(services)
         names = RoutingNames(services)
     }

@@ -16,6 +16,7 @@ package enum SpokenText {
     package static let recordingStarted = CustomerText("This call is now being recorded.")
 
     package static let flowOut = CustomerText("Sorry, nobody can take your call now. Goodbye.")
+    package static let nobodyOnQueue = CustomerText("Nobody is available right now.")
     package static let queueCallbackOffer = CustomerText("To keep your place and be called back, press 1.")
     package static let queueVoicemailOffer = CustomerText("To leave a message, press 2.")
 

@@ -12,6 +12,11 @@ struct ChatTimeoutJob: Sendable {
     static let followUpName = "web-chat.follow-up-timeout"
     /// Enough of the newest messages to look past the system's own.
     private static let recentMessages = 5
+    /// A left message waits this long for an agent.
+    private static let leftMessageLifetime: TimeInterval = 7 * 86_400
+    /// Shorter than the life of an idempotency key, which keeps the notice from being repeated.
+    private static let announcementWindow: TimeInterval = 12 * 3_600
+    private static let leftMessageNotice = CustomerText("The visitor has left a message while nobody was available.")
 
     let services: Services
     let deployments: ConfigurationStore<WebDeployment>
@@ -34,8 +39,36 @@ struct ChatTimeoutJob: Sendable {
             try await services.jobs.schedule(Self.followUpName, key: last, at: services.now)
             return .done
         }
-        let lastSeen = presence.lastSeen(session).map { max($0, conversation.createdAt) }
+        var lastSeen = presence.lastSeen(session).map { max($0, conversation.createdAt) }
+        if try await isLeftMessage(conversation, of: session) {
+            if let left = lastSeen { try await announceLeftMessage(in: conversation, of: session, since: left) }
+            lastSeen = nil
+        }
         return try await check(conversation, of: session.deployment, session, lastSeen: lastSeen)
+    }
+
+    /// Tells the agent that the visitor is gone, at the time when any other chat would close.
+    private func announceLeftMessage(in chat: Conversation, of session: VisitorSession, since left: Date) async throws {
+        guard let deployment = try await deployments.document(session.deployment) else { return }
+        let overdue = services.now.timeIntervalSince(left) - TimeInterval(deployment.disconnectSeconds)
+        guard (0..<Self.announcementWindow).contains(overdue) else { return }
+        let text = services.catalogue.text(Self.leftMessageNotice, in: chat.language)
+        try await thread.cluster.postOnce(text, in: chat.id, key: "left-message")
+    }
+
+    /// Whether the chat has waited with nobody on queue, and the visitor has not been there since an agent took it.
+    /// The visitor's leaving then does not end it.
+    private func isLeftMessage(_ conversation: Conversation, of session: VisitorSession) async throws -> Bool {
+        guard session.details.leavesMessage == true else { return false }
+        guard let since = session.unstaffedAt else {
+            guard await thread.staffing.waitsForNobody(conversation) else { return false }
+            try await sessions.markUnstaffed(session.id)
+            return true
+        }
+        guard let served = conversation.segments.compactMap(\.connectedAt).filter({ $0 >= since }).min() else {
+            return services.now < since + Self.leftMessageLifetime
+        }
+        return presence.lastSeen(session).map { $0 < served } ?? false
     }
 
     /// A follow-up is work that an agent owes, so nothing ends it before an agent has it again. The visitor has

@@ -19,6 +19,8 @@ struct VisitorSession: Decodable, Sendable {
     let seenAt: Date
     /// When the chat was last found on hold or parked.
     let heldAt: Date?
+    /// When the chat was first found waiting with nobody on queue, which makes it a left message.
+    let unstaffedAt: Date?
     /// The session lasts at least until then; ``VisitorSessions/find(_:)`` extends it.
     let expiresAt: Date
     /// When the last socket closed; nil while one is open.
@@ -217,6 +219,10 @@ struct VisitorSessions: Sendable {
 
     func markHeld(_ id: String) async throws {
         try await services.database.query("UPDATE web_sessions SET held_at = \(services.now) WHERE id = \(id)")
+    }
+
+    func markUnstaffed(_ id: String) async throws {
+        try await services.database.query("UPDATE web_sessions SET unstaffed_at = \(services.now) WHERE id = \(id)")
     }
 
     /// Deletes a session, with the visitor's details, once it has expired.

@@ -18,6 +18,7 @@ struct VisitorThread: Sendable {
 
     let cluster: TandemClient
     let hours: OpeningHours
+    let staffing: WidgetStaffing
     private let services: Services
     private let sessions: VisitorSessions
     private let flows: FlowChannel
@@ -29,6 +30,7 @@ struct VisitorThread: Sendable {
         cluster = services.cluster.client(forChannel: WebChat.channel)
         flows = FlowChannel(services)
         hours = OpeningHours(services)
+        staffing = WidgetStaffing(services)
     }
 
     /// Messaging accepts messages at any time.
@@ -139,6 +141,7 @@ struct VisitorThread: Sendable {
         status.customerRead = marks?.customer ?? 0
         status.position = conversation?.position
         status.waitSeconds = conversation?.ewt.flatMap { Int(exactly: $0.seconds.rounded()) }
+        if let conversation, await staffing.waitsForNobody(conversation) { status.unstaffed = true }
         if status.state != .ended { status.agentName = try await name(ofAgent: conversation?.owner) }
         var flow: PhaseFlows.Status?
         if let conversation, marks != nil { flow = try await flowStatus(of: conversation) }

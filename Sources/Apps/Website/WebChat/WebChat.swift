@@ -77,6 +77,7 @@ package enum WebChat: ServiceLineSource, TimelineSource, RatingSource, AfterAgen
         DeviceStore.schema, DeviceStore.confirmationsSchema,
         "ALTER TABLE web_conversations ADD COLUMN late_language text",
         "ALTER TABLE web_conversations ADD COLUMN late_skills text[]",
+        "ALTER TABLE web_sessions ADD COLUMN unstaffed_at timestamptz",
     ]
 
     /// The channel's name at the cluster. Conversation and thread ids derive from it, so it never changes.

@@ -10,8 +10,11 @@ import TandemSDK
 /// The public part of a deployment.
 struct WidgetSettings: APIModel {
     struct WidgetTopic: APIModel {
+        static let rules = ["unstaffed": FieldRule(note: "True while nobody is on queue to answer it.")]
+
         let id: String
         let label: String
+        let unstaffed: Bool?
     }
 
     static let rules = [
@@ -50,7 +53,7 @@ struct WidgetSettings: APIModel {
     let rightToLeft: Bool?
     let texts: [String: String]?
 
-    init(_ deployment: WebDeployment, hours: OpeningHours.State, for call: Call) {
+    init(_ deployment: WebDeployment, hours: OpeningHours.State, unstaffed: Set<String>, for call: Call) {
         let catalogue = call.services.catalogue
         let chosen = deployment.language(accepting: call.languages, catalogue)
         let tag = chosen ?? .english
@@ -67,7 +70,9 @@ struct WidgetSettings: APIModel {
         position = deployment.position
         askName = deployment.askName
         askEmail = deployment.askEmail
-        topics = deployment.topics.map { WidgetTopic(id: $0.id, label: text($0.label)) }
+        topics = deployment.topics.map {
+            WidgetTopic(id: $0.id, label: text($0.label), unstaffed: unstaffed.contains($0.id) ? true : nil)
+        }
         open = hours.isOpen
         opensAt = hours.opensAt
         showsClosed = hours.isOpen || deployment.hideWhenClosed ?? (deployment.hoursServiceLine != nil) ? nil : true
@@ -94,6 +99,8 @@ struct VisitorDetails: APIModel {
         "visit": FieldRule(.text(1...500), note: "The tracking script's token. With it the topic is optional."),
         "attributes": FieldRule(.text(0...500), note: "The site's own facts for the agent.", count: 0...20),
         "identity": FieldRule(SignedIdentity.schema, note: "A signed identity. It replaces name and email."),
+        "leavesMessage": FieldRule(
+            note: "The client offers to leave a message while nobody is on queue. Such a chat outlasts the visit."),
     ]
 
     let topic: String?
@@ -106,6 +113,7 @@ struct VisitorDetails: APIModel {
     /// Never stored.
     var identity: String?
     var language: String?
+    var leavesMessage: Bool?
 
     var languageTag: LanguageTag? { language.flatMap(LanguageTag.init) }
 
@@ -288,6 +296,7 @@ struct WidgetStatus: APIModel {
     }
 
     static let rules = [
+        "unstaffed": FieldRule(note: "True while the conversation waits and nobody is on queue to answer it."),
         "agentRead": FieldRule(note: "The highest message number of the conversation that the agent has read."),
         "rating": FieldRule(note: "Present once a conversation with an agent has ended, if the deployment asks."),
         "flowStart": FieldRule(
@@ -301,6 +310,7 @@ struct WidgetStatus: APIModel {
     var conversation: String?
     var position: Int?
     var waitSeconds: Int?
+    var unstaffed: Bool?
     var agentName: String?
     var agentRead = 0
     var customerRead = 0

@@ -40,7 +40,9 @@ struct WidgetRoutes: Sendable {
         return [
             Route(.get, "/widget/deployments/{id}", "Read the widget's settings", access: site) { call, deployment in
                 call.mayReturnSecrets = false
-                return WidgetSettings(deployment, hours: try await thread.hours.state(of: deployment), for: call)
+                let hours = try await thread.hours.state(of: deployment)
+                let unstaffed = await thread.staffing.unstaffedTopics(of: deployment)
+                return WidgetSettings(deployment, hours: hours, unstaffed: unstaffed, for: call)
             },
             Route(
                 .get, "/widget/deployments/{id}/texts", "Read the texts of the scripts that load on demand",

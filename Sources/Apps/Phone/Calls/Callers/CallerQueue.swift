@@ -50,9 +50,15 @@ struct CallerQueue {
         _ waiting: Conversation, _ settings: VoiceQueue, after seconds: Double, in session: isolated CallSession
     ) async throws -> Bool {
         if let message = settings.message { await line.say(message, settings.translations) }
+        let isUnstaffed = await session.exchange.staffing.hasNobody(in: waiting.queue, for: waiting.mediaType)
+        if isUnstaffed, settings.announcesPosition || settings.announcesWait {
+            await line.say(SpokenText.nobodyOnQueue)
+        }
         if settings.announcesPosition, let position = waiting.position { await line.say(SpokenText.position(position)) }
-        if settings.announcesWait, let wait = waiting.ewt { await line.say(SpokenText.wait(seconds: wait.seconds)) }
-        let isLong = max(waiting.ewt?.seconds ?? .infinity, seconds) >= Double(settings.offerFromSeconds)
+        if settings.announcesWait, !isUnstaffed, let wait = waiting.ewt {
+            await line.say(SpokenText.wait(seconds: wait.seconds))
+        }
+        let isLong = isUnstaffed || max(waiting.ewt?.seconds ?? .infinity, seconds) >= Double(settings.offerFromSeconds)
         if isLong, settings.offersCallback { await line.say(SpokenText.queueCallbackOffer) }
         if isLong, settings.offersVoicemail { await line.say(SpokenText.queueVoicemailOffer) }
         switch try await line.keys(upTo: 1, seconds: settings.intervalSeconds) {

@@ -2,6 +2,7 @@ import AppCore
 import Asterisk
 import CallControl
 import FlowRuns
+import Flows
 import Foundation
 import Recordings
 import Synchronization
@@ -39,6 +40,7 @@ final class Exchange: Sendable {
     let speaker: Speaker
     let recordings: RecordingIntake
     let flows: FlowChannel
+    let staffing: QueueStaffing
     let machines: Machines
     let ownership: Ownership
     /// Nil without `voice.proxy`.
@@ -86,6 +88,7 @@ final class Exchange: Sendable {
         plans = DialPlans(services)
         speaker = Speaker(services, folder: folder)
         flows = FlowChannel(services)
+        staffing = QueueStaffing(services)
         recordings = RecordingIntake(services, folder: folder, ari: ari)
         machines = Machines(services, folder.settings)
         proxies = try Proxies(services, folder: folder, machines: machines)
