@@ -1,7 +1,6 @@
 """Builds the programs of an earlier commit once, in `.build-<commit>`, for upgrade tests and benchmarks."""
 
 import os
-import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -9,7 +8,7 @@ from pathlib import Path
 from cluster import Failed
 
 ROOT = Path(__file__).resolve().parent.parent
-RELEASE = "5f47f1c"
+RELEASE = "f35ec9e"
 # The version floor that an upgrade from RELEASE ends with.
 NEW_FLOOR = 4
 SERVERS = ["tandem-node", "tandem-apps", "tandemctl"]
@@ -21,7 +20,7 @@ def program_of(commit: str, name: str) -> Path:
     program = scratch / "release" / name
     if not program.exists():
         options = ["-c", "release", "-debug-info-format", "none", "--scratch-path", scratch.name, "--product", name]
-        subprocess.run(["swift", "build", *options], cwd=_unpack(commit), check=True, stdout=sys.stderr)
+        subprocess.run(["swift", "build", *options], cwd=unpack(commit), check=True, stdout=sys.stderr)
     return program
 
 
@@ -29,7 +28,7 @@ def web_of(commit: str) -> Path:
     """Returns the folder with the commit's web app."""
     folder = ROOT / f".build-{commit}/web/dist"
     if not (folder / "index.html").exists():
-        subprocess.run([_unpack(commit) / "web/build"], check=True, stdout=sys.stderr)
+        subprocess.run([unpack(commit) / "web/build"], check=True, stdout=sys.stderr)
     return folder
 
 
@@ -40,16 +39,14 @@ def previous_program(name: str) -> Path:
         if not os.access(program, os.X_OK):
             raise Failed(f"TANDEM_OLD_PROGRAMS: {program} is not an executable file")
         return program
-    programs = ROOT / f".build-{RELEASE}/.build/release"
+    programs = ROOT / f".build-{RELEASE}/.build-quick/release"
     if not all((programs / server).exists() for server in SERVERS):
-        source = _unpack(RELEASE)
-        # Today's script optimizes fewer modules, and so builds faster.
-        shutil.copy(ROOT / "Scripts/quick-frontend", source / "Scripts")
-        subprocess.run([source / "Scripts/build", "programs"], env={**os.environ, "QUICK_BUILD": "1"}, check=True)
+        subprocess.run([unpack(RELEASE) / "Scripts/build", "--quick", "programs"], check=True)
     return programs / name
 
 
-def _unpack(commit: str) -> Path:
+def unpack(commit: str) -> Path:
+    """Returns a folder with the commit's files."""
     archive = subprocess.run(["git", "archive", commit], capture_output=True, cwd=ROOT)
     if archive.returncode != 0:
         raise Failed(f"commit {commit} is missing; a shallow clone needs `git fetch --unshallow`")

@@ -13,7 +13,7 @@ import pytest
 from hosts.commands import run
 from hosts.machine import Machine
 from hosts.network import HOSTS, SERVERS, private_network
-from releases import RELEASE, previous_program
+from releases import RELEASE, unpack
 from support.browser import DESKTOP, chromium
 from support.processes import PROGRAMS, ROOT
 from support.waiting import TIMEOUT_SECONDS
@@ -32,12 +32,13 @@ def dist(tmp_path_factory):
 @pytest.fixture(scope="session")
 def old_package():
     """The Debian package of the previous release, which is built once, or that in TANDEM_OLD_DIST."""
-    source = ROOT / f".build-{RELEASE}"
-    folder = Path(os.environ.get("TANDEM_OLD_DIST", source / "dist"))
+    folder = Path(os.environ.get("TANDEM_OLD_DIST", ROOT / f".build-{RELEASE}/dist"))
     if not any(folder.glob("*.deb")):
-        previous_program("tandemctl")
-        run(source / "web/build")
-        run(source / "Scripts/package", folder, env={**os.environ, "COMPRESSION": "1"})
+        source = unpack(RELEASE)
+        run(source / "Scripts/build", "--quick", "programs", "web")
+        run(source / "Scripts/fetch-database", source / ".build/database")
+        variables = {"COMPRESSION": "1", "TARBALL": "no", "TANDEM_PROGRAMS": str(source / ".build-quick/release")}
+        run(source / "Scripts/package", folder, env={**os.environ, **variables})
     return next(folder.glob("*.deb"))
 
 

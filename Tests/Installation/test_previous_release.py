@@ -1,4 +1,4 @@
-"""Upgrades an installation of the previous release, and runs every command of docs/operator/machines.md on it."""
+"""Upgrades an installation of the previous release, and runs the commands of docs/operator/machines.md on it."""
 
 import json
 import shutil
@@ -11,10 +11,10 @@ from scratch.backups import RESTORE, save_scheduled_backup
 from scratch.centre import Centre, setup_link
 from scratch.cluster import address_holder, primary, sql
 from scratch.reader import Reader
+from scratch.writer import writing
 from support.waiting import until
 
 URL = "https://tandem.example.com"
-OLD_DATABASE = "psql -h /var/lib/tandem/apps/postgres -U tandem postgres -c"
 
 
 @pytest.fixture(scope="module")
@@ -26,9 +26,8 @@ def reader(workstation):
 def centre(old_package, reader, workstation, servers):
     """The previous release, with an operator's edits and a conversation."""
     shutil.copy(old_package, workstation.path("old.deb"))
-    point_public_name(workstation, servers[0].address)
     output = reader.type(f"""apt-get install --yes ./old.deb
-        tandemctl init acme --url {URL} --shards 4 --machines {",".join(SERVERS)}
+        tandemctl init acme --url {URL} --shards 4 --machines {",".join(SERVERS)} --floating-address {FLOATING_ADDRESS}
         echo 'log: {{level: notice}} # edited' >>acme/machines/n1/apps.yaml
         sed -i 's/48m;/49m;/' acme/machines/n1/nginx.conf
         tandem-deploy acme old.deb
@@ -40,27 +39,17 @@ def centre(old_package, reader, workstation, servers):
     return centre
 
 
-def point_public_name(workstation, address):
-    workstation.run(f"sed -i 's/.* tandem.example.com/{address} tandem.example.com/' /etc/hosts")
+def test_the_upgrade_keeps_every_write_the_sessions_and_the_edits(centre, reader, servers):
+    with writing(servers) as acknowledged:
+        reader.type("apt-get install --yes --reinstall ./tandem_*.deb; tandem-deploy acme tandem_*.deb")
 
-
-def test_a_failed_copy_leaves_the_upgraded_centre_on_its_old_database(centre, reader, servers):
-    # An ordinary role cannot create this extension, so the copy fails.
-    servers[0].run(f"{OLD_DATABASE} 'CREATE EXTENSION IF NOT EXISTS pageinspect'")
-    assert "was not copied" in reader.follow("Replicate an existing installation", status=1)
-    centre.continue_conversation("After a failed copy")
-    assert "--replicate did not finish" in reader.type("tandem-deploy acme", status=1)
-    servers[0].run(f"{OLD_DATABASE} 'DROP EXTENSION pageinspect'")
-
-
-def test_replication_keeps_the_data_the_sessions_and_the_edits(centre, reader, workstation, servers):
-    reader.type("tandem-deploy acme --replicate")
-    centre.continue_conversation("At the old address")
-    point_public_name(workstation, FLOATING_ADDRESS)
+    stored = sql(primary(servers), "TABLE written").split()
+    assert acknowledged and set(acknowledged) - set(stored) == set()
+    sql(primary(servers), "DROP TABLE written")
+    centre.continue_conversation("After the upgrade")
     reader.type(f"tandemctl version-floor raise {NEW_FLOOR} --yes")
-    centre.continue_conversation("At the floating address")
-    assert [sql(server, "SELECT count(*) FROM file_chunks") for server in servers] == ["3"] * 3
-    servers[2].run("grep '# edited' /etc/tandem/apps.yaml; grep 49m /etc/tandem/nginx.conf")
+    centre.continue_conversation("At the new floor")
+    servers[0].run("grep '# edited' /etc/tandem/apps.yaml; grep 49m /etc/tandem/nginx.conf")
     assert reader.follow("Show the database").count("streaming") == 2
     reader.wait_until_healthy()
 
@@ -80,7 +69,8 @@ def test_a_lost_disk_is_replaced(reader, servers):
 
 
 def test_no_command_of_the_page_was_left_out(reader):
-    assert reader.unread == set()
+    # test_unreplicated_release.py follows this section.
+    assert reader.unread == {"Replicate an existing installation"}
 
 
 def test_the_centre_no_longer_needs_its_first_machine(centre, servers):

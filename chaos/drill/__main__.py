@@ -58,7 +58,7 @@ def read_options() -> argparse.Namespace:
     options = parser.parse_intermixed_args()
     options.is_on_hosts = not (options.short or options.upgrade)
     if options.voice and options.upgrade:
-        parser.error("--voice does not go with --upgrade: the previous release has only one voice machine")
+        parser.error("--voice does not go with --upgrade")
     short, full = (SHORT_VOICE_PLAN, FULL_VOICE_PLAN) if options.voice else (SHORT_PLAN, FULL_PLAN)
     usual = ["lag"] if options.asynchronous or options.upgrade else short if options.short else full
     try:

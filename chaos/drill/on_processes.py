@@ -59,7 +59,7 @@ class Processes:
         self._frozen = contextlib.ExitStack()
         self._address: FloatingAddress | None = None
 
-    def configure(self, public_url: str, files: dict[str, object], address: FloatingAddress | None) -> None:
+    def configure(self, public_url: str, address: FloatingAddress | None) -> None:
         """With an address, the machine also carries calls."""
         self._address = address
         settings = {
@@ -68,7 +68,7 @@ class Processes:
             "cluster": {"nodes": [api.url for api in self._nodes.apis.values()]},
             "keys": {"signing": "tokens.key", "jwks": "jwks.json", "secret": "secret.key"},
             "database": {"url": self._database.url},
-            "files": files,
+            "files": {"database": True},
             "web": {"directory": str(WEB)},
             "mail": {"smtp": {"port": self.endpoint.smtp_port}},
             "outbound": {"allowedNetworks": [LOOPBACK]},
@@ -158,10 +158,7 @@ class OnProcesses(Installation):
         self._old_programs = old_programs
 
     def start(self) -> None:
-        # The previous release needs more connections than PostgreSQL's default, and cannot store files there.
-        connections = 200 if self._old_programs else 100
-        files: dict[str, object] = {"directory": "files"} if self._old_programs else {"database": True}
-        self._database = ReplicatedPostgres(self, self.is_synchronous, connections)
+        self._database = ReplicatedPostgres(self, self.is_synchronous)
         self.nodes = self.enter_context(ReleaseNodes(self._old_programs or PROGRAMS))
         self.servers = {name: Processes(name, self.nodes, self._database, self.logs) for name in NAMES}
         entrance = Entrance(self.servers["n1"].url, [server.endpoint for server in self.servers.values()])
@@ -171,7 +168,7 @@ class OnProcesses(Installation):
             self.voice_access = self._address.access
             entrance.url = self.voice_access.browser_url
         for server in self.servers.values():
-            server.configure(entrance.url, files, self._address if self.has_voice else None)
+            server.configure(entrance.url, self._address if self.has_voice else None)
             server.start_instance()
             self.callback(server.close)
             # The first instance creates the secret key.

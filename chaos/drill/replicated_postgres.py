@@ -38,9 +38,8 @@ class Member(Postgres):
 
 
 class ReplicatedPostgres:
-    def __init__(self, cleanup: contextlib.ExitStack, is_synchronous: bool, connections: int) -> None:
+    def __init__(self, cleanup: contextlib.ExitStack, is_synchronous: bool) -> None:
         self.primary = cleanup.enter_context(Member())
-        self.primary.execute(f"ALTER SYSTEM SET max_connections = {connections}")
         self.primary.configure(synchronous_standby_names="ANY 1 (*)" if is_synchronous else "", wal_keep_size="256MB")
         with self.primary.stopped():
             pass

@@ -8,6 +8,7 @@ import shutil
 import signal
 import time
 from collections.abc import Iterator, Sequence
+from pathlib import Path
 from typing import Self
 
 import psutil
@@ -88,6 +89,10 @@ class Stack:
             for port in self._reserved_ports:
                 release_port(port)
 
+    def tandemctl(self) -> Path:
+        """Returns the program that runs the stack. It starts the servers from its own folder."""
+        return program("tandemctl")
+
     def start(self) -> None:
         log = self.directory / "dev.log"
         log.unlink(missing_ok=True)
@@ -96,7 +101,7 @@ class Stack:
         if self.shards and is_new:
             location += ["--shards", str(self.shards)]
         variables = ["env", f"TANDEM_REFUSES_WHEN_BUSY={json.dumps(self.refuses_when_busy)}"] * self.has_voice
-        self._dev = Child([*self.launcher, *variables, program("tandemctl"), "dev", *location, *self._options], log)
+        self._dev = Child([*self.launcher, *variables, self.tandemctl(), "dev", *location, *self._options], log)
 
         def has_started() -> bool:
             self._dev.check_running()

@@ -1,43 +1,39 @@
-"""An instance of release 5f47f1c keeps running beside an upgraded one."""
-
-import os
-from pathlib import Path
+"""An instance of the previous release keeps running beside an upgraded one, before the version floor is raised."""
 
 import pytest
 from playwright.sync_api import expect
 
-from support.api import Api, refused
+from support.api import Api
 from support.browser import People
 from support.centre import Centre
 from support.desktop_page import DesktopPage
-from support.flow_runs import step
 from support.instance import Instance
+from support.outbound import Campaign, Outbound
 from support.postgres import Postgres
-from support.processes import ROOT
+from support.previous_release import OldInstance, OldStack, needs_old_programs
+from support.providers.smpp import Smsc
 from support.sockets import EventSocket
 from support.visitor import message
-from support.waiting import until
+from support.waiting import until_equal
 from support.widget_page import WidgetPage
-from support.work import Work
 
-OLD_PROGRAM = Path(os.environ.get("TANDEM_OLD_PROGRAMS", ROOT / ".build-5f47f1c/.build/release"), "tandem-apps")
-pytestmark = [
-    pytest.mark.moves_clock,
-    pytest.mark.skipif(not OLD_PROGRAM.exists(), reason="Needs release 5f47f1c, which chaos/centre --upgrade builds"),
-]
+pytestmark = needs_old_programs
 
 
-class OldInstance(Instance):
-    def command(self):
-        return [OLD_PROGRAM, *super().command()[1:]]
+@pytest.fixture(scope="module")
+def stack(tmp_path_factory):
+    with OldStack(tmp_path_factory.mktemp("programs")) as stack:
+        stack.upgrade("n1")
+        yield stack
 
 
 @pytest.fixture
 def mixed(stack, site):
+    outbound = {"allowedNetworks": ["127.0.0.1"]}
     with (
         Postgres() as postgres,
-        OldInstance(stack, database={"url": postgres.url}) as old,
-        Instance(stack, database={"url": postgres.url}) as new,
+        OldInstance(stack, database={"url": postgres.url}, outbound=outbound) as old,
+        Instance(stack, database={"url": postgres.url}, outbound=outbound) as new,
         Centre(stack, site.origin, new.url) as centre,
     ):
         yield postgres, old, new, centre
@@ -53,7 +49,7 @@ def test_a_message_that_is_repeated_across_releases_and_an_outage_is_posted_once
 
     with postgres.stopped():
         assert chat.visitor.api.post("/widget/messages", before) == first
-        refused(with_old_token.request("POST", "/widget/messages", before), 503)
+        assert with_old_token.post("/widget/messages", before) == first
         second = chat.visitor.api.post("/widget/messages", during)
         new.kill()
 
@@ -95,26 +91,18 @@ def test_each_release_accepts_and_ends_the_sessions_of_the_other(mixed):
             assert tab.close_code() == 4401
 
 
-def test_new_values_are_refused_until_the_old_instance_stops(mixed):
-    _, old, _, centre = mixed
-    question = step("ask", "ask", text="When?", answer="time", saveAs="when", invalid="end")
-    slot = {"name": "when", "type": "time", "prompt": "When?"}
-    intent = {"id": "book", "examples": ["book a table", "reserve a table"], "slots": [slot]}
-    documents = {
-        "/steps/0/answer": ("flows", {"steps": [question, step("end", "end")]}),
-        "/intents/0/slots/0/type": ("bots", {"intents": [intent]}),
-        "/dateOrder": ("capture-points", {"worktype": Work(centre).worktype(), "dateOrder": "yearFirst"}),
-    }
+def test_an_old_instance_obeys_a_list_and_finishes_a_campaign_that_a_new_one_has_saved(mixed):
+    _, old, new, centre = mixed
+    with Smsc(centre) as smsc, Outbound(centre) as outbound:
+        lea, bo = smsc.new_customer(), smsc.new_customer()
+        sms, blocked = smsc.connect(centre.queue()), outbound.do_not_contact("Complaints", bo)
+        saved = outbound.messaging(outbound.contact_list([lea, bo]), sms, "Sale", doNotContactLists=[blocked])
+        new.kill()
 
-    def save(kind, fields):
-        path = f"/{kind}/{centre.id('new')}"
-        saved = centre.admin.request("PUT", path, {"name": "New", "division": centre.division, **fields})
-        return centre.admin.request("POST", f"{path}/publish", {}) if kind == "flows" and saved.is_success else saved
+        campaign = Campaign(Api(old.url, centre.stack.token("admin")), saved.id).start()
 
-    for pointer, document in documents.items():
-        [error] = refused(save(*document), 422)["errors"]
-        assert error["pointer"] == pointer and "upgraded" in error["detail"], error
-
-    old.kill()
-
-    until(lambda: all(save(*document).is_success for document in documents.values()), "the values to be accepted")
+        campaign.wait_complete()
+        until_equal(campaign.results, {"delivered": 1, "doNotContact": 1})
+        assert [sent.to for sent in smsc.sent()] == [lea]
+        new.launch()
+        new.wait_until_ready()

@@ -1,0 +1,87 @@
+"""Replicates an installation of release 5f47f1c, whose first machine has the only database and files."""
+
+import os
+import shutil
+
+import pytest
+
+from hosts.commands import run
+from hosts.network import FLOATING_ADDRESS, SERVERS
+from releases import NEW_FLOOR, unpack
+from scratch.centre import Centre, setup_link
+from scratch.cluster import address_holder, primary, sql
+from scratch.reader import Reader
+from support.processes import ROOT
+from support.waiting import until
+
+RELEASE = "5f47f1c"
+URL = "https://tandem.example.com"
+OLD_DATABASE = "psql -h /var/lib/tandem/apps/postgres -U tandem postgres -c"
+
+
+@pytest.fixture(scope="module")
+def old_package():
+    """The release's Debian package, which is built once."""
+    folder = ROOT / f".build-{RELEASE}/dist"
+    if not any(folder.glob("*.deb")):
+        source = unpack(RELEASE)
+        # Today's script optimizes fewer modules, and so builds faster.
+        shutil.copy(ROOT / "Scripts/quick-frontend", source / "Scripts")
+        run(source / "Scripts/build", "programs", env={**os.environ, "QUICK_BUILD": "1"})
+        run(source / "web/build")
+        run(source / "Scripts/package", folder, env={**os.environ, "COMPRESSION": "1"})
+    return next(folder.glob("*.deb"))
+
+
+@pytest.fixture(scope="module")
+def reader(workstation):
+    return Reader(workstation, "operator/machines.md")
+
+
+@pytest.fixture(scope="module", autouse=True)
+def centre(old_package, reader, workstation, servers):
+    """The release, with an operator's edits and a conversation."""
+    shutil.copy(old_package, workstation.path("old.deb"))
+    point_public_name(workstation, servers[0].address)
+    output = reader.type(f"""apt-get install --yes ./old.deb
+        tandemctl init acme --url {URL} --shards 4 --machines {",".join(SERVERS)}
+        echo 'log: {{level: notice}} # edited' >>acme/machines/n1/apps.yaml
+        sed -i 's/48m;/49m;/' acme/machines/n1/nginx.conf
+        tandem-deploy acme old.deb
+        export TANDEM_CONFIG=acme/contexts.yaml
+        tandemctl apply -f acme/centre.yaml""")
+    centre = Centre(workstation, URL)
+    centre.create_administrator(setup_link(output))
+    centre.send_receipt()
+    return centre
+
+
+def point_public_name(workstation, address):
+    workstation.run(f"sed -i 's/.* tandem.example.com/{address} tandem.example.com/' /etc/hosts")
+
+
+def test_a_failed_copy_leaves_the_upgraded_centre_on_its_old_database(centre, reader, servers):
+    # An ordinary role cannot create this extension, so the copy fails.
+    servers[0].run(f"{OLD_DATABASE} 'CREATE EXTENSION IF NOT EXISTS pageinspect'")
+    assert "was not copied" in reader.follow("Replicate an existing installation", status=1)
+    centre.continue_conversation("After a failed copy")
+    assert "--replicate did not finish" in reader.type("tandem-deploy acme", status=1)
+    servers[0].run(f"{OLD_DATABASE} 'DROP EXTENSION pageinspect'")
+
+
+def test_replication_keeps_the_data_the_sessions_and_the_edits(centre, reader, workstation, servers):
+    reader.type("tandem-deploy acme --replicate")
+    centre.continue_conversation("At the old address")
+    point_public_name(workstation, FLOATING_ADDRESS)
+    reader.type(f"tandemctl version-floor raise {NEW_FLOOR} --yes")
+    centre.continue_conversation("At the floating address")
+    assert [sql(server, "SELECT count(*) FROM file_chunks") for server in servers] == ["3"] * 3
+    servers[2].run("grep '# edited' /etc/tandem/apps.yaml; grep 49m /etc/tandem/nginx.conf")
+    assert reader.follow("Show the database").count("streaming") == 2
+    reader.wait_until_healthy()
+
+
+def test_the_centre_no_longer_needs_its_first_machine(centre, servers):
+    servers[0].replace_disk()
+    until(lambda: primary(servers[1:]) and address_holder(servers[1:]), "the failover", 120)
+    centre.continue_conversation("Without the first machine")
