@@ -95,7 +95,6 @@ public struct AssembledNode: Sendable {
             APIServer.Settings(
                 host: configuration.http.endpoint.host, port: configuration.http.endpoint.port,
                 tls: credentials.https, connectionLimit: host.limit.connections, version: Self.version,
-                journeyAge: configuration.data.wholeJourneyAge,
                 zones: { TimeZones.offsets(of: $0) }
             )
             .applying(configuration.api.policy, logsSampledTraces: configuration.api.logsSampledTraces),
@@ -218,8 +217,7 @@ public struct AssembledNode: Sendable {
         node.feedRetention = configuration.data.feedAge
         node.history.evictAfter = configuration.data.evictAfter
         node.history.retention = configuration.data.conversationAge
-        node.retention = ArchiveRetention(
-            age: configuration.data.journeyAge, parts: configuration.data.journeyBytes / node.archivePartBytes)
+        node.retention = ArchiveRetention(age: configuration.data.journeyAge)
         node.needsRetentionPermit = true
         node.recoveryPostponed = { [logger] shard, lost in
             logger.error("shard \(shard) has too much work to reconcile with shard \(lost); raise the version floor")

@@ -17,7 +17,7 @@ import Testing
             settings.needsRetentionPermit = hasHolds
             settings.table.register(RegisterState.self)
             settings.archivePartBytes = 500
-            settings.retention = ArchiveRetention(age: Self.day * 30, parts: 3)
+            settings.retention = ArchiveRetention(age: Self.day * 30)
         }
     }
 
@@ -35,12 +35,6 @@ import Testing
             if shard.shard == ShardID(0) { found.withLock { $0 = shard.archiveParts } }
         }
         return found.withLock { $0 }
-    }
-
-    @Test func `the oldest parts go where there are too many`() {
-        for _ in 1...5 { keep(bytes: 600) }
-        keep(bytes: 1)
-        #expect(parts(after: .zero) == 2..<5)
     }
 
     @Test func `what is too old goes, though its part never filled and nothing else happens`() {
@@ -72,7 +66,9 @@ import Testing
     @Test(arguments: [false, true])
     mutating func `a permit counts only in the term in which it was read`(isReelected: Bool) async throws {
         cluster = Self.cluster(hasHolds: true)
-        for _ in 1...5 { keep(bytes: 600) }
+        for _ in 1...2 { keep(bytes: 600) }
+        #expect(parts(after: Self.day * 31) == 0..<2)
+        for _ in 1...3 { keep(bytes: 600) }
         var isElectionDue = isReelected
         try await cluster.node(id).expireData(after: RetentionPeriods()) {
             if isElectionDue { cluster.log(id).lead(shard, term: 99) }

@@ -118,7 +118,7 @@ private let root = URL(filePath: #filePath).appending(path: "../../../..").stand
         ("data", "data: {directory: d, conversationDays: 0}", "data.conversationDays: is 0"),
         ("data", "data: {directory: d, evictAfterSeconds: 86401}", "data.evictAfterSeconds: is 86401"),
         ("data", "data: {directory: d, journeyDays: 0}", "data.journeyDays: is 0"),
-        ("data", "data: {directory: d, journeyMiB: -1}", "data.journeyMiB: is -1"),
+        ("data", "data: {directory: d, journeyMiB: 512}", "data.journeyMiB: has been removed"),
         ("peers", "peers: []", "peers: has 0 entries"),
         ("peers", "peers: {}", "peers: is a mapping; expected a list"),
         (

@@ -36,17 +36,14 @@ public struct APIServer: Service {
         public var positionTimeout = Duration.seconds(3)
         /// How long a response waits for an erasure to finish. The driver looks for work once a second.
         public var erasureTimeout = TimeSpan.seconds(3)
-        /// The age up to which journeys are guaranteed to be complete.
-        public var journeyAge: TimeSpan
         private(set) var policy = APIPolicy()
         /// Logs every request whose `traceparent` is sampled, not only those that ask for it in `tracestate`.
         private(set) var logsSampledTraces = false
 
         public init(
             host: String, port: Int, tls: (any TLSAcceptor)? = nil, connectionLimit: Int = .max, version: String,
-            journeyAge: TimeSpan = .seconds(36_500 * 86_400), zones: @escaping @Sendable (String) -> ZoneOffsets?
+            zones: @escaping @Sendable (String) -> ZoneOffsets?
         ) {
-            self.journeyAge = journeyAge
             self.zones = zones
             self.host = host
             self.port = port
@@ -107,7 +104,7 @@ public struct APIServer: Service {
             configuration: ConfigurationMirror(system: system, background: globalConcurrentExecutor),
             tokens: tokens,
             version: settings.version,
-            zones: settings.zones, journeyAge: settings.journeyAge, erasureTimeout: settings.erasureTimeout,
+            zones: settings.zones, erasureTimeout: settings.erasureTimeout,
             positions: WritePositions(timeout: settings.positionTimeout),
             admission: AdmissionGate(capacity: settings.policy.concurrentRequests),
             started: system.node.world.clock.now,

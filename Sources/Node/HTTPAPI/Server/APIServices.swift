@@ -16,8 +16,6 @@ struct APIServices: Sendable {
     let version: String
     /// Looks up a time zone by its IANA name.
     let zones: @Sendable (String) -> ZoneOffsets?
-    /// The age up to which journeys are guaranteed to be complete.
-    let journeyAge: TimeSpan
     /// How long a response waits for an erasure to finish.
     let erasureTimeout: TimeSpan
     let accesses = AccessLog()

@@ -36,7 +36,8 @@ struct JourneyFilter {
     /// Whether retention cannot have removed any of the journey's events yet.
     var isUnexpired: Bool {
         let period = access.services.configurationCache.current.organization.document.retentionPeriods.archive
-        return access.services.now - created < min(access.services.journeyAge, period ?? access.services.journeyAge)
+        let ofNode = access.services.node.settings.retention.age
+        return access.services.now - created < min(ofNode, period ?? ofNode)
     }
 
     /// - Parameter handling: a conversation that the caller may read, whatever its division.

@@ -13,6 +13,13 @@ final class ProblemList {
 ///
 /// A getter records an invalid value and returns `nil`, so that one pass finds all problems.
 struct ConfigurationSection {
+    /// The advice for keys that an earlier release accepted, by path.
+    private static let removed = [
+        "data.journeyMiB":
+            "has been removed, because it deleted messages before their period was over; delete this line, "
+            + "and limit their age with data.journeyDays or the organization's journeyDays"
+    ]
+
     let path: String
     private let list: ProblemList
     private let line: Int?
@@ -30,8 +37,8 @@ struct ConfigurationSection {
         line = node.line
         fields = mapping
         for field in fields where !known.contains(field.key) {
-            list.add(
-                place(field.key), field.line, "is not a known key; known here: \(known.joined(separator: ", "))")
+            let unknown = "is not a known key; known here: \(known.joined(separator: ", "))"
+            list.add(place(field.key), field.line, Self.removed[place(field.key)] ?? unknown)
         }
     }
 

@@ -62,7 +62,7 @@ extension NodeConfiguration {
         let data = root.section(
             "data",
             known: [
-                "directory", "snapshotKiB", "journeyDays", "journeyMiB", "feedDays", "evictAfterSeconds",
+                "directory", "snapshotKiB", "journeyDays", "feedDays", "evictAfterSeconds",
                 "conversationDays", "commitIntervalMilliseconds", "localMessages", "groupAgents",
             ],
             "where this node keeps its log"
@@ -100,9 +100,6 @@ extension NodeConfiguration {
         let days =
             section.field("journeyDays") == nil
             ? 36_500 : section.number("journeyDays", in: 1...36_500, "days for which journeys are kept")
-        let size =
-            section.field("journeyMiB") == nil
-            ? Int.max >> 20 : section.number("journeyMiB", in: 1...1_048_576, "MiB of journeys that a shard keeps")
         let feedDays =
             section.field("feedDays") == nil
             ? 7 : section.number("feedDays", in: 1...90, "days for which the event feed retains events")
@@ -126,12 +123,12 @@ extension NodeConfiguration {
             guard let days = section.number("conversationDays", in: 1...36_500, meaning) else { return nil }
             conversationAge = .seconds(Int64(days) * 86_400)
         }
-        guard let directory, let snapshot, let days, let size, let feedDays, let evictAfter, let interval else {
+        guard let directory, let snapshot, let days, let feedDays, let evictAfter, let interval else {
             return nil
         }
         return DataSettings(
             directory: directory, snapshotBytes: snapshot << 10, journeyAge: .seconds(Int64(days) * 86_400),
-            journeyBytes: size << 20, feedAge: .seconds(Int64(feedDays) * 86_400),
+            feedAge: .seconds(Int64(feedDays) * 86_400),
             evictAfter: .seconds(Int64(evictAfter)), conversationAge: conversationAge,
             commitInterval: .milliseconds(Int64(interval)), localMessages: localMessages, groupAgents: groupAgents)
     }

@@ -50,12 +50,6 @@ public struct NodeConfiguration: Sendable, Equatable {
         public var snapshotBytes: Int
         /// How long journey events are retained; must be equal on all nodes. `journeyDays` in the file, default 36,500.
         public var journeyAge = TimeSpan.seconds(36_500 * 86_400)
-        /// The most journey bytes of a shard, before compression; must be equal on all nodes. `journeyMiB`, default: no
-        /// limit.
-        public var journeyBytes = Int.max
-        /// The age up to which journeys are guaranteed to be complete. `journeyMiB`, at most a TiB, can cut them at any
-        /// age.
-        public var wholeJourneyAge: TimeSpan { journeyBytes > 1 << 40 ? journeyAge : .zero }
         /// How long the event feed retains events. `feedDays` in the file, default 7.
         public var feedAge = TimeSpan.seconds(7 * 86_400)
         /// How long ended conversations and idle customers stay in memory. `evictAfterSeconds`, default 600.

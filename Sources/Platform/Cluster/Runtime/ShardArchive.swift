@@ -39,7 +39,7 @@ struct ShardArchive: WireValue, Equatable {
     /// Returns the first part that is within the retention limits.
     func firstRetained(at now: Instant, _ retention: ArchiveRetention) -> UInt64 {
         let expired = endings.prefix { now - $0 > retention.age }.count
-        return parts.lowerBound + UInt64(max(expired, endings.count - retention.parts))
+        return parts.lowerBound + UInt64(expired)
     }
 
     mutating func drop(before part: UInt64) {
@@ -101,13 +101,8 @@ struct ShardArchive: WireValue, Equatable {
 public struct ArchiveRetention: Sendable, Equatable {
     /// The maximum age, counted from the completion of the part.
     public var age: TimeSpan
-    /// The maximum number of parts in a shard.
-    public var parts: Int
 
-    public init(age: TimeSpan = .seconds(36_500 * 86_400), parts: Int = .max) {
-        self.age = age
-        self.parts = parts
-    }
+    public init(age: TimeSpan = .seconds(36_500 * 86_400)) { self.age = age }
 }
 
 /// A completed part of a shard's archive.
