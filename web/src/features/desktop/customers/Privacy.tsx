@@ -22,6 +22,7 @@ import {
   WhenLoaded,
 } from "../../../shared/ui";
 import { useRights } from "./rights";
+import { SharedHold } from "./SharedHold";
 import { t } from "./texts";
 
 async function download(id: string, withUnverified: boolean): Promise<void> {
@@ -43,7 +44,7 @@ export function Privacy({ customer }: { customer: Customer }) {
   const [dialog, setDialog] = useState<"hold" | "release" | "erase">();
   const close = () => setDialog(undefined);
   const path = { id: customer.id };
-  const hold = useLoad((signal) => api.get("/customers/{id}/legal-hold", { path, signal }), [path, customer.merged]);
+  const hold = useLoad((signal) => api.get("/customers/{id}/legal-hold", { path, signal }), [customer]);
   const [withUnverified, setWithUnverified] = useState(false);
   const exporting = useAction(() => download(customer.id, withUnverified).catch(toastError));
   const release = () => api.delete("/customers/{id}/legal-hold", { path }).then(hold.reload);
@@ -52,7 +53,7 @@ export function Privacy({ customer }: { customer: Customer }) {
   return (
     <Section title={t("privacy")} description={t("privacyHint")}>
       <WhenLoaded result={hold}>
-        {({ active, reason, placedBy, placedAt, erasure }) => (
+        {({ active, reason, placedBy, placedAt, erasure, sharers }) => (
           <>
             {placedAt && (
               <Banner tone="warning" icon={holdIcon}>
@@ -60,6 +61,9 @@ export function Privacy({ customer }: { customer: Customer }) {
                 <p>{t("heldBy", { user: placedBy ?? "", date: formatDate(placedAt) })}</p>
               </Banner>
             )}
+            {sharers?.map((sharer, index) => (
+              <SharedHold key={sharer.customer ?? index} customer={customer} sharer={sharer} onChange={hold.reload} />
+            ))}
             {erasure && (
               <Banner tone="warning">
                 <Link to={`/customers/erasures/${erasure}`}>{t("beingErased")}</Link>
@@ -73,10 +77,10 @@ export function Privacy({ customer }: { customer: Customer }) {
               )}
               <Button
                 icon={holdIcon}
-                disabled={!active && !!erasure}
-                onClick={() => setDialog(active ? "release" : "hold")}
+                disabled={!placedAt && !!erasure}
+                onClick={() => setDialog(placedAt ? "release" : "hold")}
               >
-                {t(active ? "release" : "hold")}
+                {t(placedAt ? "release" : "hold")}
               </Button>
               <Button icon={eraseIcon} disabled={active || !!erasure} onClick={() => setDialog("erase")}>
                 {t("erase")}
