@@ -42,6 +42,12 @@ extension TandemClient {
         try await get(["customers", id, "legal-hold"])
     }
 
+    /// Whether a legal hold covers a conversation or work item. Protection does not count.
+    public func hasLegalHold(onConversation id: String) async throws -> Bool {
+        let hold: LegalHold = try await get(["conversations", id, "legal-hold"])
+        return hold.active
+    }
+
     public func erasureParticipants() async throws -> [ErasureParticipant] { try await items(["erasure-participants"]) }
 
     /// Registers a participant, or returns the existing registration.

@@ -1,4 +1,4 @@
-/// A customer under a legal hold, or a record that is merged with one.
+/// A customer under a legal hold, or a record that such a hold covers.
 public struct HeldCustomer: Decodable, Sendable {
     public let id: String
     /// Email addresses, phone numbers, handles and external ids.
@@ -32,7 +32,7 @@ extension TandemClient {
 
     public func heldCustomers() async throws -> [HeldCustomer] { try await allPages(["legal-holds"]) }
 
-    /// Returns the ids of the conversations and work items that are protected or belong to a held customer.
+    /// Returns the ids of the conversations and work items that are protected or held, and of their tasks.
     public func heldConversations() async throws -> [String] {
         let held: [HeldConversation] = try await allPages(["legal-holds", "conversations"])
         return held.map(\.id)

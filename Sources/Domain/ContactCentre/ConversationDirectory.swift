@@ -55,6 +55,15 @@ public struct ConversationDirectory: Sendable {
         return try await keys + system.keys(of: .workItem, matching: query, after: after, limit: limit - keys.count)
     }
 
+    func allIDs(matching query: IndexQuery) async throws -> [ConversationID] {
+        var all: [String] = []
+        while true {
+            let page = try await keys(matching: query, after: all.last ?? "", limit: KeyList.limit)
+            all += page
+            if page.count < KeyList.limit { return all.map { ConversationID($0) } }
+        }
+    }
+
     private func read(_ keys: [String]) async throws -> [Candidate] {
         var views: [String: Candidate] = [:]
         try await withThrowingTaskGroup(of: Candidate?.self) { group in

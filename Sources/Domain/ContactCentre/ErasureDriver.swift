@@ -203,7 +203,7 @@ public struct ErasureDriver: Sendable {
 
     /// The API refuses to erase a held customer, but a hold and an erasure can be requested at the same time.
     private func isHeld(_ customers: [CustomerID]) async throws -> Bool {
-        for id in customers where try await view(of: id)?.profile.legalHold != nil { return true }
+        for id in customers where try await HoldCoverage(system).isHeld(id) { return true }
         return false
     }
 
@@ -264,13 +264,15 @@ public struct ErasureDriver: Sendable {
     /// Erases a conversation's personal data, and deletes the key that decrypts it in backups.
     /// - Parameter owners: the customers that it may belong to, with nil for anonymous. A conversation of any other
     ///   customer is left unchanged.
-    /// - Returns: false while the conversation is open.
+    /// - Returns: false while the conversation is open or held.
     private func erase(_ id: ConversationID, of owners: [CustomerID?]) async throws -> Bool {
         let store = KeyStore(system)
         let copy = try await system.reading(id.entity) { try await system.copy(of: id) }
         if let state = copy?.state, !state.isErased {
             let owner = state.work?.identification.customer
             guard owners.contains(owner) else { return true }
+            // Another customer's hold can reach it through an address, or through the conversation that it is a task of.
+            if owner == nil || id.isTypedWorkItem, try await HoldCoverage(system).cause(for: id) != nil { return false }
             // No one is in a snoozed conversation, and it could delay the erasure by months.
             if state.snoozeEnd != nil { _ = try await system.conversation(id).followUp(.dismiss, by: nil) }
             guard state.canErase else { return false }
@@ -319,14 +321,7 @@ public struct ErasureDriver: Sendable {
     /// A conversation can outlast its journey events, for example if it is protected.
     private func linkedConversations(of customer: CustomerID) async throws -> [ConversationID] {
         guard node.format >= .v24 else { return [] }
-        let directory = ConversationDirectory(system: system)
-        var keys: [String] = []
-        while true {
-            let page = try await directory.keys(
-                matching: IndexQuery(.customer(customer)), after: keys.last ?? "", limit: KeyList.limit)
-            keys += page
-            if page.count < KeyList.limit { return keys.map { ConversationID($0) } }
-        }
+        return try await ConversationDirectory(system: system).allIDs(matching: IndexQuery(.customer(customer)))
     }
 
     /// - Returns: whether all disks are now free of the data from before the erasure.

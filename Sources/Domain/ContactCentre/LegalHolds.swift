@@ -2,12 +2,13 @@ public import Cluster
 internal import Primitives
 public import Routing
 
-/// The customers under a legal hold, with the records that are merged with them.
+/// All customers and conversations that legal holds cover, by the rules of ``HoldCoverage``.
 public struct LegalHolds: Sendable {
     private static let concurrentReads = 64
 
     /// In order of their ids.
     public let customers: [CustomerID]
+    private let identifiers: [CustomerIdentifier]
     private let asOf: Instant
     private let system: TandemSystem
     private var terms: [IndexTerm] { customers.map(IndexTerm.customer) + [.protected] }
@@ -17,66 +18,72 @@ public struct LegalHolds: Sendable {
     public init(_ system: TandemSystem) async throws {
         self.system = system
         asOf = system.node.world.entityClock.now
-        var held = Set(try await Self.customers(with: .legalHold, system))
-        for id in held.isEmpty ? [] : try await Self.customers(with: .sharedLegalHold, system) {
-            held.formUnion(try await CustomerGroup(of: id, system)?.members.map(\.id) ?? [])
+        let records: [CustomerView] = try await Self.collect(from: Self.placed(system)) { id in
+            guard let group = try await CustomerGroup(of: id, system) else { return [] }
+            let sharers = try await HoldCoverage(system).sharers(of: group).filter { !$0.isDifferent }
+            return group.members + sharers.flatMap(\.group.members)
         }
-        customers = held.sorted()
+        customers = Set(records.map(\.id)).sorted()
+        identifiers = Set(records.flatMap(\.identifiers).flatMap { [$0] + $0.otherSpellings }).sorted()
     }
 
-    /// Covers the customers' journeys, keys, audit trails, conversations and work items, and the conversations that
-    /// are protected or that a policy keeps.
+    /// Covers the customers' journeys, keys, audit trails, conversations and work items, the conversations that are
+    /// protected, the tasks of all these, and the conversations that a policy keeps.
     public func permit(for periods: RetentionPeriods) async throws -> RetentionPermit {
         let entities = customers.flatMap { [$0.entity, DataKeysState.id(of: $0), AuditState.id(of: $0)] }
-        let anonymous = try await anonymousConversations().map(\.entity)
+        let conversations = try await conversations().map(\.entity)
         return RetentionPermit(
-            asOf: asOf, periods: periods, except: Set(entities + anonymous), terms: terms + [.retained])
+            asOf: asOf, periods: periods, except: Set(entities + conversations), terms: terms + [.retained])
     }
 
-    /// Returns the first ids after `after` of the conversations and work items that retention keeps.
-    public func conversations(after: String, limit: Int) async throws -> [String] {
+    /// Returns the held and protected conversations and work items, with their tasks.
+    public func conversations() async throws -> Set<ConversationID> {
         guard system.node.format >= .v24 else { return [] }
-        let directory = ConversationDirectory(system: system)
-        var keys = Set(try await anonymousConversations().map(\.key).filter { $0 > after })
-        for query in RetentionPermit(asOf: asOf, terms: terms).queries {
-            keys.formUnion(try await directory.keys(matching: query, after: after, limit: limit))
+        // An anonymous conversation counts even if others share the address.
+        let anonymous = try await Self.collect(from: identifiers) {
+            try await system.identifier($0).mentions().mentions
         }
-        return Array(keys.sorted().prefix(limit))
+        var held: Set<ConversationID> = []
+        var added = try await conversations(withAnyOf: terms).union(anonymous)
+        // A task can have tasks of its own.
+        while !added.isEmpty {
+            held.formUnion(added)
+            added = try await conversations(withAnyOf: added.sorted().map(IndexTerm.created)).subtracting(held)
+        }
+        return held
     }
 
-    /// Returns the unlinked conversations that carry a held customer's address, even one that others share.
-    private func anonymousConversations() async throws -> [ConversationID] {
-        var found: [ConversationID] = []
-        for start in stride(from: 0, to: customers.count, by: Self.concurrentReads) {
-            try await withThrowingTaskGroup(of: [ConversationID].self) { group in
-                for id in customers[start...].prefix(Self.concurrentReads) {
-                    group.addTask { try await mentions(of: id) }
-                }
-                for try await ids in group { found += ids }
-            }
-        }
-        return found
-    }
-
-    private func mentions(of id: CustomerID) async throws -> [ConversationID] {
-        var found: [ConversationID] = []
-        for identifier in try await system.customer(id).view()?.identifiers ?? [] {
-            for spelling in [identifier] + identifier.otherSpellings {
-                found += try await system.identifier(spelling).mentions().mentions
-            }
-        }
-        return found
-    }
-
-    private static func customers(with term: IndexTerm, _ system: TandemSystem) async throws -> [CustomerID] {
+    /// Returns the customers on whom a hold was placed.
+    static func placed(_ system: TandemSystem) async throws -> [CustomerID] {
         // Format 23 has no holds, and its nodes ignore queries.
         guard system.node.format >= .v24 else { return [] }
         var keys: [String] = []
         while true {
             let page = try await system.keys(
-                of: .customer, matching: IndexQuery(term), after: keys.last ?? "", limit: KeyList.limit)
+                of: .customer, matching: IndexQuery(.legalHold), after: keys.last ?? "", limit: KeyList.limit)
             keys += page
             if page.count < KeyList.limit { return keys.map { CustomerID($0) } }
         }
+    }
+
+    private func conversations(withAnyOf terms: [IndexTerm]) async throws -> Set<ConversationID> {
+        var found: Set<ConversationID> = []
+        for query in RetentionPermit(asOf: asOf, terms: terms).queries {
+            found.formUnion(try await ConversationDirectory(system: system).allIDs(matching: query))
+        }
+        return found
+    }
+
+    private static func collect<Key: Sendable, Value: Sendable>(
+        from keys: [Key], _ read: @escaping @Sendable (Key) async throws -> [Value]
+    ) async throws -> [Value] {
+        var found: [Value] = []
+        for start in stride(from: 0, to: keys.count, by: concurrentReads) {
+            try await withThrowingTaskGroup(of: [Value].self) { group in
+                for key in keys[start...].prefix(concurrentReads) { group.addTask { try await read(key) } }
+                for try await values in group { found += values }
+            }
+        }
+        return found
     }
 }

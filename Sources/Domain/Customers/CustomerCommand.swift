@@ -5,7 +5,7 @@ public enum CustomerCommand: EntityCommand, Equatable {
     case view
     /// A logged message from a previously unheld identifier, which now resolves to this customer.
     case met(CustomerIdentifier)
-    /// If the customer already exists, replies with it unchanged.
+    /// If the customer has been written before, replies with it unchanged.
     case create(CustomerProfile, [CustomerIdentifier])
     /// Replaces the whole profile and all identifiers, if `revision` is current.
     case change(revision: UInt64, CustomerProfile, [CustomerIdentifier])
@@ -30,6 +30,8 @@ public enum CustomerCommand: EntityCommand, Equatable {
     case restore([UInt8])
     /// Restores archived journey events from a backup.
     case putAside([Archived])
+    /// A logged message from an identifier whose reservation has run out. It gets `hold` or `letGo`. Since format 26.
+    case confirm(CustomerIdentifier)
 
     public typealias Reply = CustomerReply
     public static var kind: EntityKind { .customer }
@@ -82,6 +84,10 @@ public enum CustomerCommand: EntityCommand, Equatable {
         case .putAside(let items):
             writer.write(UInt8(16))
             writer.write(items)
+        case .confirm(let identifier):
+            writer.require(.v26)
+            writer.write(UInt8(17))
+            writer.write(identifier)
         }
     }
 
@@ -106,6 +112,7 @@ public enum CustomerCommand: EntityCommand, Equatable {
         case 14: self = .copy
         case 15: self = .restore(try reader.readBytes())
         case 16: self = .putAside(try reader.readList(limit: ProtocolLimits.archiveBatch))
+        case 17: self = .confirm(try reader.read())
         case let tag: throw .unknownTag("customer command", Int(tag))
         }
     }

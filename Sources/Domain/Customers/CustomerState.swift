@@ -40,10 +40,7 @@ public struct CustomerState: Entity, Equatable {
     public func nextDue(soft: Soft) -> Instant? { history.nextEnd }
     public var isGone: Bool { created == nil }
     public var view: CustomerView? { created == nil ? nil : CustomerView(self) }
-    public var indexTerms: [IndexTerm] {
-        guard profile.legalHold != nil else { return [] }
-        return primary == nil && merged.isEmpty ? [.legalHold] : [.legalHold, .sharedLegalHold]
-    }
+    public var indexTerms: [IndexTerm] { profile.legalHold == nil ? [] : [.legalHold] }
 
     /// A customer with an open conversation is in use, and retention reads a held one often.
     public var idleDependencies: [EntityID]? {
@@ -67,7 +64,8 @@ public struct CustomerState: Entity, Equatable {
             let isChange = !identifiers.contains(identifier) && identifiers.count < Self.identifierLimit
             return Decision(.done, events: isChange ? [.met(identifier)] : [])
         case .create(let profile, let identifiers):
-            return created == nil ? change(profile, identifiers, in: context) : Decision(.view(CustomerView(self)))
+            // A contact through a reserved identifier can arrive first. It leaves the revision at 0.
+            return revision == 0 ? change(profile, identifiers, in: context) : Decision(.view(CustomerView(self)))
         case .change(let revision, let profile, let identifiers):
             guard created != nil else { return Decision(.unknown) }
             guard revision == self.revision else { return Decision(.changedMeanwhile) }
@@ -101,6 +99,9 @@ public struct CustomerState: Entity, Equatable {
         case .copy: return Decision(copy)
         case .restore(let state): return restore(state)
         case .putAside(let items): return restoreJourney(items)
+        case .confirm(let identifier):
+            let reply: IdentifierCommand = identifiers.contains(identifier) ? .hold(id) : .letGo(id)
+            return Decision(.done, outgoing: [.logged(reply, to: identifier.description)])
         }
     }
 
@@ -184,6 +185,7 @@ public struct CustomerState: Entity, Equatable {
 public struct CustomerProfile: Sendable, Equatable, WireValue {  // wire: since=23
     public static let attributeLimit = 100
     public static let divisionLimit = 100
+    public static let differentLimit = 100
 
     public var name: String?
     /// The name that rules use, such as `gold`.
@@ -194,6 +196,8 @@ public struct CustomerProfile: Sendable, Equatable, WireValue {  // wire: since=
     /// The divisions that the customer belongs to besides those of its conversations.
     public var divisions: [String] = []  // wire: since=24 limit=Self.divisionLimit
     public var legalHold: LegalHold?  // wire: since=24
+    /// The customers who were declared to be other people. Neither's hold then covers the other.
+    public var differentFrom: [CustomerID] = []  // wire: since=26 limit=Self.differentLimit
 
     public init(name: String? = nil, segment: String? = nil, attributes: [Attribute] = [], consents: [Consent] = []) {
         self.name = name

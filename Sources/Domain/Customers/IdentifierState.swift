@@ -3,6 +3,7 @@ public import Primitives
 /// The index entry from an identifier to the customers who hold it. Each customer is the authority on its identifiers.
 ///
 /// The first candidate for an unheld identifier becomes its holder, even if other nodes resolve it concurrently.
+/// A write of a customer reserves the identifier first, which makes the customer a holder until it confirms or denies.
 public struct IdentifierState: Entity, Equatable {
     public typealias Command = IdentifierCommand
     public typealias Event = IdentifierEvent
@@ -11,7 +12,7 @@ public struct IdentifierState: Entity, Equatable {
     public static var kind: EntityKind { .identifier }
     public static var passivates: Bool { true }
     public static var evictsWhenIdle: Bool { true }
-    public static var dueCommand: IdentifierCommand { .holders }
+    public static var dueCommand: IdentifierCommand { .due }
     public static func recoveredCommand(_ shard: ShardID) -> IdentifierCommand { .recovered(shard) }
     public static func freshSoft() -> Soft { Soft() }
 
@@ -19,20 +20,27 @@ public struct IdentifierState: Entity, Equatable {
     public static let holderLimit = 20
     /// Beyond this limit the oldest mention is dropped, and an erasure no longer finds that conversation.
     public static let mentionLimit = 1_000
-    private static let version: UInt8 = 1
+    /// After this time the customer is asked whether the write has happened.
+    public static let reservationTime = TimeSpan.seconds(15)
+    /// Version 2 (format 26) ends with the reservations, and is used while there are any.
+    private static let version: UInt8 = 2
 
     /// Nil if the key is not a valid identifier.
     let identifier: CustomerIdentifier?
     public private(set) var holders: [CustomerID] = []
     /// The anonymous conversations that carried the identifier, oldest first. No journey leads an erasure to them.
     public private(set) var mentions: [ConversationID] = []
+    /// The holders who have not confirmed yet, with the times at which to ask them.
+    private var reservations: [CustomerID: Instant] = [:]
 
     public init(key: String) { identifier = CustomerIdentifier(key) }
 
-    public func nextDue(soft: Soft) -> Instant? { nil }
+    public func nextDue(soft: Soft) -> Instant? { reservations.values.min() }
     /// An unused entry must be deleted, because its key alone is personal data.
     public var isGone: Bool { holders.isEmpty && mentions.isEmpty }
-    public var idleDependencies: [EntityID]? { holders.map(\.entity) + mentions.map(\.entity) }
+    public var idleDependencies: [EntityID]? {
+        reservations.isEmpty ? holders.map(\.entity) + mentions.map(\.entity) : nil
+    }
 
     public func decide(
         _ command: IdentifierCommand, soft: inout Soft, in context: inout DecisionContext
@@ -46,7 +54,23 @@ public struct IdentifierState: Entity, Equatable {
             return Decision(
                 IdentifierReply([candidate]), events: [.held(candidate)],
                 outgoing: [.logged(CustomerCommand.met(identifier), to: candidate.key)])
+        case .reserve(let customer, let isExclusive):
+            let others = holders.filter { $0 != customer }
+            // For a holder without a reservation a `letGo` may be in flight, which would end a new one.
+            let mayLeave = holders.contains(customer) && reservations[customer] == nil
+            guard !mayLeave, others.count < (isExclusive ? 1 : Self.holderLimit) else {
+                return Decision(IdentifierReply(others))
+            }
+            return Decision(IdentifierReply(others + [customer]), events: [.reserved(customer)])
+        case .cancel(let customer):
+            return Decision(reply, events: reservations[customer] == nil ? [] : [.letGo(customer)])
+        case .due:
+            let overdue = holders.filter { reservations[$0].map { $0 <= context.now } ?? false }
+            return Decision(
+                reply, events: overdue.map { .reservationEnded($0) },
+                outgoing: overdue.map { .logged(CustomerCommand.confirm(identifier), to: $0.key) })
         case .hold(let customer):
+            if reservations[customer] != nil { return Decision(reply, events: [.reservationEnded(customer)]) }
             let isKnown = holders.contains(customer) || holders.count >= Self.holderLimit
             return Decision(reply, events: isKnown ? [] : [.held(customer)])
         case .letGo(let customer):
@@ -66,24 +90,33 @@ public struct IdentifierState: Entity, Equatable {
     public mutating func apply(_ event: IdentifierEvent, at time: Instant) {
         switch event {
         case .held(let customer): holders.append(customer)
-        case .letGo(let customer): holders.removeAll { $0 == customer }
+        case .reserved(let customer):
+            if !holders.contains(customer) { holders.append(customer) }
+            reservations[customer] = time + Self.reservationTime
+        case .reservationEnded(let customer): reservations[customer] = nil
+        case .letGo(let customer):
+            holders.removeAll { $0 == customer }
+            reservations[customer] = nil
         case .mentioned(let conversation, true): mentions = mentions.suffix(Self.mentionLimit - 1) + [conversation]
         case .mentioned(let conversation, false): mentions.removeAll { $0 == conversation }
         }
     }
 
     public func encodeState(into writer: inout ByteWriter) {
-        writer.write(Self.version)
+        writer.write(reservations.isEmpty ? 1 : Self.version)
         writer.write(holders)
         writer.write(mentions)
+        guard !reservations.isEmpty else { return }
+        writer.require(.v26)
+        for holder in holders { writer.write(reservations[holder]) }
     }
 
     public init(key: String, decodingState reader: inout ByteReader) throws(WireError) {
         self.init(key: key)
-        let version = try reader.read(UInt8.self)
-        guard version == Self.version else { throw .unknownTag("version of the \(Self.kind) state", Int(version)) }
+        let version = try reader.readStateVersion(of: Self.kind, newest: Self.version)
         holders = try reader.readList(limit: Self.holderLimit)
         mentions = try reader.readList(limit: Self.mentionLimit)
+        for holder in holders where version > 1 { reservations[holder] = try reader.readOptional() }
     }
 }
 
@@ -99,6 +132,12 @@ public enum IdentifierCommand: EntityCommand, Equatable {
     case mentions
     /// A logged message from a conversation, which adds or removes its mention.
     case mention(ConversationID, stands: Bool)
+    /// Makes the customer a holder ahead of its write. Since format 26, like the next two.
+    /// The reply has the other holders, and the customer if it succeeds. An exclusive one needs to be the only holder.
+    case reserve(CustomerID, isExclusive: Bool)
+    /// Undoes a reservation that the customer has not confirmed.
+    case cancel(CustomerID)
+    case due
 
     public typealias Reply = IdentifierReply
     public static var kind: EntityKind { .identifier }
@@ -125,6 +164,18 @@ public enum IdentifierCommand: EntityCommand, Equatable {
             writer.write(UInt8(7))
             writer.write(conversation)
             writer.write(stands)
+        case .reserve(let customer, let isExclusive):
+            writer.require(.v26)
+            writer.write(UInt8(8))
+            writer.write(customer)
+            writer.write(isExclusive)
+        case .cancel(let customer):
+            writer.require(.v26)
+            writer.write(UInt8(9))
+            writer.write(customer)
+        case .due:
+            writer.require(.v26)
+            writer.write(UInt8(10))
         }
     }
 
@@ -137,6 +188,9 @@ public enum IdentifierCommand: EntityCommand, Equatable {
         case 5: self = .recovered(ShardID(try reader.read(UInt32.self)))
         case 6: self = .mentions
         case 7: self = .mention(try reader.read(), stands: try reader.readFlag())
+        case 8: self = .reserve(try reader.read(), isExclusive: try reader.readFlag())
+        case 9: self = .cancel(try reader.read())
+        case 10: self = .due
         case let tag: throw .unknownTag("identifier command", Int(tag))
         }
     }
@@ -146,6 +200,10 @@ public enum IdentifierEvent: WireValue, Equatable {
     case held(CustomerID)
     case letGo(CustomerID)
     case mentioned(ConversationID, stands: Bool)
+    // Since format 26.
+    case reserved(CustomerID)
+    /// The customer stays a holder.
+    case reservationEnded(CustomerID)
 
     public func encode(into writer: inout ByteWriter) {
         switch self {
@@ -159,6 +217,14 @@ public enum IdentifierEvent: WireValue, Equatable {
             writer.write(UInt8(3))
             writer.write(conversation)
             writer.write(stands)
+        case .reserved(let customer):
+            writer.require(.v26)
+            writer.write(UInt8(4))
+            writer.write(customer)
+        case .reservationEnded(let customer):
+            writer.require(.v26)
+            writer.write(UInt8(5))
+            writer.write(customer)
         }
     }
 
@@ -167,6 +233,8 @@ public enum IdentifierEvent: WireValue, Equatable {
         case 1: self = .held(try reader.read())
         case 2: self = .letGo(try reader.read())
         case 3: self = .mentioned(try reader.read(), stands: try reader.readFlag())
+        case 4: self = .reserved(try reader.read())
+        case 5: self = .reservationEnded(try reader.read())
         case let tag: throw .unknownTag("identifier event", Int(tag))
         }
     }

@@ -16,6 +16,4 @@ public struct LegalHold: Sendable, Equatable, WireValue {  // wire: since=24
 
 extension IndexTerm {
     public static let legalHold = IndexTerm("legal hold")
-    /// A held customer that is merged with others, which its hold covers too.
-    public static let sharedLegalHold = IndexTerm("shared legal hold")
 }

@@ -75,6 +75,8 @@ extension GoldenBytes {
         customer command putAside
           10010000ceeeb54006003312637573746f6d657253746172744576656e740000ceeeb54006000103632d390000100109
           6d65646961547970650463686174
+        customer command confirm
+          110b68616e646c653a407a6f65
         customer reply done
           01
         customer reply view
@@ -112,6 +114,10 @@ extension GoldenBytes {
           0205702d7a6f65
         identifier event mentioned
           0303632d3901
+        identifier event reserved
+          0405702d7a6f65
+        identifier event reservationEnded
+          0505702d7a6f65
         identifier command holders
           01
         identifier command resolve
@@ -126,10 +132,18 @@ extension GoldenBytes {
           06
         identifier command mention
           0703632d3900
+        identifier command reserve
+          0805702d7a6f6501
+        identifier command cancel
+          0905702d7a6f65
+        identifier command due
+          0a
         state free
           010000
         state mentioned
           01000103632d39
+        state reserved
+          020205702d62656e05702d7a6f650000010024c2efb5400600
         state held
           010205702d7a6f6505702d62656e00
         erasure event asked

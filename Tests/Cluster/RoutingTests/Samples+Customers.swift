@@ -73,7 +73,7 @@ extension Samples {
         .view, .met(contacts[0]), .create(profile, contacts), .change(revision: 300, profile, []),
         .recovered(ShardID(5)), .tell(journey, nil), .tell([], steps[0]),
         .merge(zoe), .unmerge(zoe), .join(zoe), .leave(zoe), .add(journey[0]), .erase, .due, .copy,
-        .restore([4]), .putAside([journey[0].archived()]),
+        .restore([4]), .putAside([journey[0].archived()]), .confirm(contacts[2]),
     ]
     static var customerReplies: [CustomerReply] {
         var bench = Bench<CustomerState>(zoe.key)
@@ -150,15 +150,17 @@ extension Samples {
     static let auditStates: [NamedState<AuditState>] = [NamedState("of an audit", key: "p-zoe", [])]
 
     static let identifierEvents: [IdentifierEvent] = [
-        .held(zoe), .letGo(zoe), .mentioned(ConversationID("c-9"), stands: true),
+        .held(zoe), .letGo(zoe), .mentioned(ConversationID("c-9"), stands: true), .reserved(zoe),
+        .reservationEnded(zoe),
     ]
     static let identifierCommands: [IdentifierCommand] = [
         .holders, .resolve(zoe), .hold(zoe), .letGo(zoe), .recovered(ShardID(5)), .mentions,
-        .mention(ConversationID("c-9"), stands: false),
+        .mention(ConversationID("c-9"), stands: false), .reserve(zoe, isExclusive: true), .cancel(zoe), .due,
     ]
     static let identifierStates: [NamedState<IdentifierState>] = [
         NamedState("free", key: contacts[0].description, []),
-        NamedState("mentioned", key: contacts[0].description, identifierEvents),
+        NamedState("mentioned", key: contacts[0].description, Array(identifierEvents.prefix(3))),
+        NamedState("reserved", key: contacts[0].description, [.held(CustomerID("p-ben")), .reserved(zoe)]),
         NamedState("held", key: contacts[0].description, [.held(zoe), .held(CustomerID("p-ben"))]),
     ]
 }

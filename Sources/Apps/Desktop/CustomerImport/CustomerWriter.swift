@@ -26,8 +26,6 @@ final class CustomerWriter: Sendable {
         "renamed": "Existing customers get another name. Check that the external ids are theirs.",
     ]
     private static let updateAttempts = 5
-    /// The cluster indexes a new identifier a moment after its response.
-    private static let indexPauses: [Duration] = [2, 5, 10, 25, 100, 500, 2_000].map { .milliseconds($0) }
 
     let cluster: TandemClient
     private let services: Services
@@ -68,7 +66,7 @@ final class CustomerWriter: Sendable {
     private func create(_ row: Record) async throws -> ImportOutcome {
         var fields = Self.fields(of: row.identity, segment: row.segment, attributes: row.attributes)
         fields.divisions = division.map { [$0] }
-        try await waitForIndex(of: row.keys, customer: cluster.createCustomer(fields).id)
+        _ = try await cluster.createCustomer(fields)
         return .created
     }
 
@@ -86,18 +84,7 @@ final class CustomerWriter: Sendable {
         } catch let error as TandemError where error.status == 412 {
             return nil
         }
-        try await waitForIndex(of: row.keys.filter { !holder.identity.identifiers.contains($0) }, customer: found.id)
         return .updated
-    }
-
-    private func waitForIndex(of identifiers: [CustomerIdentity.Identifier], customer id: String) async throws {
-        var pauses = Self.indexPauses[...]
-        for identifier in identifiers {
-            while try await !cluster.customers(with: identifier.query).contains(where: { $0.id == id }) {
-                guard let pause = pauses.popFirst() else { return }
-                try await Task.sleep(for: pause)
-            }
-        }
     }
 
     /// Returns nil if the row is a new customer.

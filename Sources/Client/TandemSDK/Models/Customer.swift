@@ -85,6 +85,7 @@ public struct CustomerMatches: Decodable, Sendable {
 
 /// A hold that delays a customer's erasure.
 public struct LegalHold: Decodable, Sendable {
+    /// Also true if the hold is that of a customer with a common identifier. The other fields are then nil.
     public let active: Bool
     public let reason: String?
     public let placedBy: String?

@@ -20,7 +20,7 @@ public distributed actor Customer: EntityActor {
         return view
     }
 
-    /// Creates the customer. An existing customer is returned unchanged.
+    /// Creates the customer. One that has been written before is returned unchanged.
     public distributed func create(
         _ profile: CustomerProfile, identifiers: [CustomerIdentifier]
     ) async throws -> CustomerView {

@@ -20,6 +20,16 @@ public distributed actor Identifier: EntityActor {
         try await send(.resolve(candidate)).holders
     }
 
+    /// Makes the customer a holder ahead of its write. The result includes it only on success. Needs format 26.
+    distributed func reserve(for customer: CustomerID, isExclusive: Bool) async throws -> [CustomerID] {
+        try await send(.reserve(customer, isExclusive: isExclusive)).holders
+    }
+
+    /// Undoes a reservation after a write that has not happened.
+    distributed func cancelReservation(of customer: CustomerID) async throws {
+        _ = try await send(.cancel(customer))
+    }
+
     /// Returns the holders, and the unidentified conversations that carried the identifier.
     distributed func mentions() async throws -> IdentifierReply {
         try await send(.mentions)

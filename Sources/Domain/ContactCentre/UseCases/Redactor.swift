@@ -8,7 +8,6 @@ public struct Redactor: Sendable {
     public enum Refusal: Error, Equatable {
         /// The conversation or the message does not exist, or was erased.
         case unknown
-        case legalHold
         /// The conversation has ``Redaction/limit`` redactions.
         case tooMany
     }
@@ -20,20 +19,6 @@ public struct Redactor: Sendable {
     private let system: TandemSystem
 
     public init(_ system: TandemSystem) { self.system = system }
-
-    /// Refuses a conversation of a customer under a legal hold, or an anonymous one with such a customer's address.
-    public func requireNoHold(on id: ConversationID) async throws {
-        guard let state = try await system.copy(of: id)?.state else { throw Refusal.unknown }
-        var customers = [state.work?.identification.customer].compactMap(\.self)
-        for identifier in state.mentioned.sorted() {
-            for spelling in [identifier] + identifier.otherSpellings {
-                customers += try await system.identifier(spelling).mentions().holders
-            }
-        }
-        for customer in customers where try await CustomerGroup(of: customer, system)?.legalHold != nil {
-            throw Refusal.legalHold
-        }
-    }
 
     /// Redacts a part, unless that has been done. When it returns, no reader gets the part any more.
     /// - Throws: ``Refusal`` or ``CallError``.

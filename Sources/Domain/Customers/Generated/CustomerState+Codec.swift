@@ -8,6 +8,7 @@ extension CustomerProfile {
         var added = AddedFields()
         if !self.divisions.isEmpty { added.insert(0) }
         if self.legalHold != nil { added.insert(1) }
+        if !self.differentFrom.isEmpty { added.insert(2) }
         added.write(.beforeField, into: &writer)
         writer.write(self.name)
         writer.write(self.segment)
@@ -21,6 +22,10 @@ extension CustomerProfile {
             writer.require(.v24)
             writer.write(self.legalHold)
         }
+        if added.contains(2) {
+            writer.require(.v26)
+            writer.write(self.differentFrom)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -31,6 +36,7 @@ extension CustomerProfile {
         self.consents = try reader.readList(limit: Consent.limit)
         self.divisions = added.take(0) ? try reader.readList(limit: Self.divisionLimit) : []
         self.legalHold = added.take(1) ? try reader.readOptional() : nil
+        self.differentFrom = added.take(2) ? try reader.readList(limit: Self.differentLimit) : []
         try added.finish("added field of customer profile")
     }
 }

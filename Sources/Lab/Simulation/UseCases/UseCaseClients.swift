@@ -142,7 +142,7 @@ final class UseCaseClients: @unchecked Sendable {
     private static func isTemporary(_ error: any Error) -> Bool {
         switch error {
         case CallError.notExecuted, CallError.outcomeUnknown, Supervision.Refusal.auditUnavailable: true
-        case is QueueDrain.Leftovers, is QueueRemoval.Refusal: true
+        case is QueueDrain.Leftovers, is QueueRemoval.Refusal, is UnreadableEntity: true
         // The chosen node has not seen the raised floor yet.
         case is FormatUnavailable: true
         case let interruption as QueueDrain.Interruption: isTemporary(interruption.cause)

@@ -6,7 +6,7 @@ internal import Routing
 
 /// Retention with periods of zero, while leaders change and nodes crash. It must delete only what is not held.
 extension UseCaseScenario {
-    private enum Mark: CaseIterable { case legalHold, protection, unmarked }
+    private enum Mark: CaseIterable { case legalHold, protection, unmarked, sharedHold }
 
     /// A customer with an ended conversation, and their archive entries before retention.
     private struct Subject: Sendable {
@@ -21,7 +21,7 @@ extension UseCaseScenario {
         // With a lost node, a further crash could end a quorum.
         guard !clients.cluster.hasOutcasts, await clients.awaitFormat(.v25) else { return }
         try await configure(queue)
-        let subjects = try await clients.concurrently(9) { try await subject($0, Mark.allCases[$0 % 3]) }
+        let subjects = try await clients.concurrently(12) { try await subject($0, Mark.allCases[$0 % 4]) }
         let marked = subjects.filter { $0.mark != .unmarked }
         for subject in marked { try await setMark(of: subject, true) }
         try await expire(subjects.filter { $0.mark == .unmarked })
@@ -30,7 +30,7 @@ extension UseCaseScenario {
         for subject in marked.dropFirst(2) {
             _ = try await clients.request { try await view(subject.conversation, $0) }
             expectKept(subject.messages, of: subject.conversation.entity)
-            if subject.mark == .legalHold { expectKept(subject.journey, of: subject.customer.entity) }
+            if subject.mark != .protection { expectKept(subject.journey, of: subject.customer.entity) }
         }
     }
 
@@ -39,8 +39,12 @@ extension UseCaseScenario {
         let id = try await create(request(key: customer.key)).id
         // This message completes its part of the archive, which can then expire.
         let text = String(repeating: "x", count: clients.cluster.settings.archivePartBytes)
-        _ = try await clients.request { context in
-            _ = try await context.system.customer(customer).create(CustomerProfile(), identifiers: [])
+        _ = try await clients.request { context -> ConversationReply? in
+            let shared = mark == .sharedHold ? [CustomerIdentifier(.handle, customer.key)].compactMap(\.self) : []
+            for record in mark == .sharedHold ? [customer, twin(of: customer)] : [customer] {
+                _ = try await context.system.customer(record).create(CustomerProfile(), identifiers: shared)
+            }
+            for one in shared where try await context.system.identifier(one).holders().count < 2 { return nil }
             _ = try await context.system.conversation(id).identify(as: customer)
             return try await context.system.conversation(id).post(MessageContent(from: .customer, text))
         }
@@ -53,13 +57,17 @@ extension UseCaseScenario {
         }
     }
 
+    /// A second record with the customer's handle.
+    private func twin(of customer: CustomerID) -> CustomerID { CustomerID("\(customer.key)-twin") }
+
     private func setMark(of subject: Subject, _ isSet: Bool) async throws {
         try await clients.request(at: .v25) { context -> Void? in
-            guard subject.mark == .legalHold else {
+            guard subject.mark != .protection else {
                 let exists = try await context.system.conversation(subject.conversation).setProtection(isSet)
                 return try require(exists, "\(subject.conversation) was deleted despite its protection")
             }
-            let customer = context.system.customer(subject.customer)
+            let held = subject.mark == .sharedHold ? twin(of: subject.customer) : subject.customer
+            let customer = context.system.customer(held)
             guard let view = try await customer.view() else { return nil }
             var profile = view.profile
             profile.legalHold = isSet ? LegalHold(reason: name, author: name, time: .zero) : nil

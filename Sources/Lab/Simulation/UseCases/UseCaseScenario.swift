@@ -9,7 +9,9 @@ internal import Routing
 /// A scenario has queues of its own, without agents, and ends every conversation that a response named. So a duplicate
 /// that no client saw stays in its queue, where the run's final check finds it.
 struct UseCaseScenario: Sendable {
-    enum Kind: CaseIterable { case customer, key, thread, drain, supervision, lease, table, workItem, redaction }
+    enum Kind: CaseIterable {
+        case customer, key, thread, drain, supervision, lease, table, workItem, redaction, externalID
+    }
 
     private static let racerCount = 3
 
@@ -21,6 +23,7 @@ struct UseCaseScenario: Sendable {
     func run(_ kind: Kind) async throws {
         switch kind {
         case .customer: try await checkOneCustomerPerIdentifier()
+        case .externalID: try await checkOneCustomerPerExternalID()
         case .key: try await checkOneConversationPerKey()
         case .thread: try await checkOneConversationPerThread()
         case .drain: try await checkDrainLosesNothing()

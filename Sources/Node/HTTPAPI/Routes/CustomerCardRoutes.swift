@@ -52,10 +52,10 @@ enum CustomerCardRoutes {
         }
         try await refuseDuplicates(identifiers, of: [id], access, request, services)
         try await services.accesses.note(.created, of: [id], by: request, services)
-        let written = try await CustomerRoutes.create(
+        let view = try await CustomerRoutes.create(
             id, in: work.division.isEmpty ? [] : [work.division], country: country, request, services)
         _ = try await CustomerLinkRoutes.link(access.conversation.view, to: id, request, services)
-        return APIAnswer(201, written.body(at: services.now))
+        return APIAnswer(201, CustomerBody.view(view, at: services.now))
             .warningOfAssumedNumbers(in: request, country: country)
     }
 

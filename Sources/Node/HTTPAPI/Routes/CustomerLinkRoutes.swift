@@ -65,7 +65,9 @@ enum CustomerLinkRoutes {
         _ group: CustomerGroup?, _ access: ConversationAccess, _ request: APIRequest, _ services: APIServices
     ) async throws {
         try await access.requireCustomerEditing(request, services)
-        guard group?.legalHold == nil else { throw Problem.conflict("The customer is under a legal hold") }
+        if let group, try await HoldCoverage(services.system).isHeld(group.primary.id) {
+            throw Problem.conflict("The customer is under a legal hold")
+        }
     }
 
     /// Links the conversation, in place of a claimed customer or of the one that the request `replaces`.

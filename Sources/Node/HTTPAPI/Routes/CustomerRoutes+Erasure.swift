@@ -57,7 +57,7 @@ extension CustomerRoutes {
         guard request.query["merged"] != "false" || group.members.map(\.id.key) == [text] else {
             throw Problem.conflict("Other records are merged with this one, and an erasure covers all of them")
         }
-        if let hold = group.legalHold { throw Problem.conflict("The customer is under a legal hold: \(hold.reason)") }
+        try await LegalHoldRoutes.refuseErasure(of: group, keepsConversations: keepsConversations, request, services)
         try await services.accesses.note(.erased, of: group.members.map(\.id), by: request, services)
         let reply = try await services.system.erasures.request(
             for: group.members.map(\.id), keepsConversations: keepsConversations)

@@ -71,11 +71,7 @@ extension CustomerRoutes {
             members, after: cursor, count: isFiltered ? 200 : min(limit, 200), services.system)
         var items: [JourneyEvent] = []
         var seen = 0
-        var isHeld = members.contains { $0.profile.legalHold != nil }
-        // A merged record can be read alone, but the hold of its group covers it.
-        if !isHeld, members.count == 1, members[0].primary != nil {
-            isHeld = try await CustomerGroup(of: members[0].id, services.system)?.legalHold != nil
-        }
+        var expiry = JourneyExpiry(of: members[0].id, centre, at: began, services.system)
         var filter = JourneyFilter(of: members, access, handling: handling)
         while items.count < limit, seen < searched {
             guard let next = try await events.next(), from.map({ next.event.time >= $0 }) ?? true else {
@@ -84,9 +80,11 @@ extension CustomerRoutes {
             cursor = next.cursor
             seen = seen + 1
             let isWanted =
-                (isHeld || centre.isKept(next.event, at: began)) && types?.contains(next.event.type) ?? true
+                types?.contains(next.event.type) ?? true
                 && (conversation.map { next.event.conversation?.key == $0 } ?? true)
-            if isWanted, try await filter.shows(next.event) { items.append(next.event) }
+            if isWanted, try await expiry.keeps(next.event), try await filter.shows(next.event) {
+                items.append(next.event)
+            }
         }
         return (items, cursor)
     }

@@ -74,10 +74,10 @@ enum CustomerRoutes {
 
     private static func create(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let country = try await services.rules().country()
-        let written = try await create(
+        let view = try await create(
             newID(for: request), in: divisions(request, services), country: country, request, services)
-        return APIAnswer(201, written.body(at: services.now)).tagged(written.view.revision)
-            .with("Location", "\(all)/\(written.view.id)").warningOfAssumedNumbers(in: request, country: country)
+        return APIAnswer(201, CustomerBody.view(view, at: services.now)).tagged(view.revision)
+            .with("Location", "\(all)/\(view.id)").warningOfAssumedNumbers(in: request, country: country)
     }
 
     /// Returns the same id for each repetition of a request with an idempotency key.
@@ -91,18 +91,39 @@ enum CustomerRoutes {
     /// Creates the customer in the request's body.
     static func create(
         _ id: CustomerID, in divisions: [String], country: String?, _ request: APIRequest, _ services: APIServices
-    ) async throws -> WrittenCustomer {
+    ) async throws -> CustomerView {
         var (profile, identifiers) = try CustomerBody.read(request.body, country: country, at: services.now)
         profile.divisions = divisions
-        let view = try await CallContext.$current.withValue(request.context(keyed: true)) {
-            try await services.system.customer(id).create(profile, identifiers: identifiers)
+        let view = try await writing(request, services) {
+            try await CustomerWriter(id, services.system)
+                .create(profile, identifiers: identifiers, in: request.context(keyed: true))
         }
         // A late retry returns data that others have added since, so it is authorized and audited as a read.
         if view.revision > 1 || !view.history.events.isEmpty {
             _ = try await find(id.key, request, services)
             try await services.accesses.note(.read, of: [id], by: request, services)
         }
-        return await WrittenCustomer(view, services)
+        return view
+    }
+
+    /// Turns the refusal of a write into a problem.
+    private static func writing<Reply>(
+        _ request: APIRequest, _ services: APIServices, _ write: () async throws -> Reply
+    ) async throws -> Reply {
+        do { return try await write() } catch let refusal as CustomerWriter.Refusal {
+            switch refusal {
+            case .taken(let identifier, let holder):
+                let isVisible = try await CustomerAccess(request.principal, services).sees(holder)
+                let whose = isVisible ? "the customer \(holder.id)" : "a customer of another division"
+                throw Problem.conflict("The external id \(identifier.value) belongs to \(whose)")
+            case .unavailable(let identifier):
+                throw Problem.notExecuted("\(identifier.value) cannot be reserved for the customer right now")
+            case .carriesHold(let identifier):
+                throw Problem.conflict(
+                    "A legal hold covers the records that share \(identifier.value). "
+                        + "Before it can be removed, an administrator must declare them different people")
+            }
+        }
     }
 
     /// Returns the `divisions` of a new customer, or of one that had `current` before.
@@ -132,8 +153,10 @@ enum CustomerRoutes {
     }
 
     /// Returns the customer in the request's path, with the records that are merged with it.
-    static func group(_ request: APIRequest, _ services: APIServices) async throws -> CustomerGroup {
-        let id = try await find(request.parameter("id"), request, services).id
+    static func group(
+        _ request: APIRequest, _ services: APIServices, parameter: String = "id"
+    ) async throws -> CustomerGroup {
+        let id = try await find(request.parameter(parameter), request, services).id
         guard let group = try await CustomerGroup(of: id, services.system) else { throw missing(id.key) }
         return group
     }
@@ -253,13 +276,15 @@ enum CustomerRoutes {
                 request.body, over: before, country: country, at: services.now)
             profile.divisions = try divisions(request, current: before.profile.divisions, services)
             profile.legalHold = before.profile.legalHold
+            profile.differentFrom = before.profile.differentFrom
             if attempt == 0 { try await services.accesses.note(.changed, of: [before.id], by: request, services) }
-            let reply = try await services.system.customer(before.id).update(
-                profile, identifiers: identifiers, ifRevision: before.revision)
+            let reply = try await writing(request, services) {
+                try await CustomerWriter(before.id, services.system).change(
+                    before, to: profile, identifiers: identifiers)
+            }
             switch reply {
             case .view(let view):
-                let written = await WrittenCustomer(view, before: before, services)
-                return APIAnswer(200, written.body(at: services.now)).tagged(view.revision)
+                return APIAnswer(200, CustomerBody.view(view, at: services.now)).tagged(view.revision)
                     .warningOfAssumedNumbers(in: request, country: country)
             case .changedMeanwhile: continue
             case .unknown, .done, .isMerged, .crowded, .copy: throw missing(before.id.key)

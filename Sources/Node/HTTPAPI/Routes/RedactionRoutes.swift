@@ -56,7 +56,9 @@ enum RedactionRoutes {
             let isRepetition = view.transcript?.redactions.contains { $0.part == part } == true
             if !isRepetition {
                 try await requireExisting(part, in: view, services)
-                try await redactor.requireNoHold(on: view.id)
+                if let cause = try await HoldCoverage(services.system).cause(for: view.id) {
+                    throw Problem.conflict("\(cause.explanation), so nothing can be redacted")
+                }
                 try await audit(part, of: view.id, request, services)
                 if let number = part.number, part == .message(number) || part == .text(number) {
                     try await redactQuotations(of: number, in: view, services)
@@ -69,7 +71,6 @@ enum RedactionRoutes {
         } catch let refusal as Redactor.Refusal {
             switch refusal {
             case .unknown: throw Problem.conflict("The conversation was erased")
-            case .legalHold: throw Problem.conflict("The customer is under a legal hold, so nothing can be redacted")
             case .tooMany: throw Problem.conflict("The conversation is at its limit of \(Redaction.limit) redactions")
             }
         }
@@ -131,7 +132,8 @@ enum RedactionRoutes {
         return view
     }
 
-    private static func conversation(_ request: APIRequest, _ services: APIServices) async throws -> ConversationView {
+    /// Returns the conversation in the request's path, if it is in one of the caller's divisions.
+    static func conversation(_ request: APIRequest, _ services: APIServices) async throws -> ConversationView {
         let view = try await ConversationRoutes.view(named: request.parameter("id"), services)
         guard request.principal.sees(division: view.work.division) else {
             throw ConversationRoutes.missing(request.parameter("id"))

@@ -37,12 +37,16 @@ enum RetentionRoutes {
         Route(
             method: "GET", template: "\(Route.base)/legal-holds", summary: "List the customers under a legal hold",
             roles: roles, query: [cursor],
-            answers: [.init(status: 200, note: "Includes the records merged with them.", schema: .page(customer))],
+            answers: [
+                .init(status: 200, note: "Includes the records that their holds cover.", schema: .page(customer))
+            ],
             handler: customers),
         Route(
             method: "GET", template: "\(Route.base)/legal-holds/conversations",
             summary: "List the conversations and work items that retention keeps", roles: roles, query: [cursor],
-            answers: [.init(status: 200, note: "Held or protected ones.", schema: .page(conversation))],
+            answers: [
+                .init(status: 200, note: "Held or protected ones, and their tasks.", schema: .page(conversation))
+            ],
             handler: conversations),
         Route(
             method: "PUT", template: protection, summary: "Exempt a conversation from retention", roles: roles,
@@ -101,8 +105,9 @@ enum RetentionRoutes {
 
     private static func conversations(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         try requireAllDivisions(request, services)
-        let ids = try await LegalHolds(services.system)
-            .conversations(after: request.query["cursor"] ?? "", limit: KeyList.limit)
+        let after = request.query["cursor"] ?? ""
+        let ids = try await LegalHolds(services.system).conversations().map(\.key).filter { $0 > after }.sorted()
+            .prefix(KeyList.limit)
         return page(ids.map { ["id": .text($0)] }, next: ids.count == KeyList.limit ? ids.last : nil, services)
     }
 

@@ -253,7 +253,7 @@ extension Schema {
             .optional("lastTreatment", anyText, "The treatment last applied to an interaction of this customer."),
             .optional("merged", .list(anyText), "The records merged into this one. This document combines their data."),
             .optional("mergedInto", anyText, "The primary customer into which this one is merged."),
-            .optional("customerWarnings", ContactBody.warningsSchema, "Ambiguous or pending identifiers."),
+            .optional("customerWarnings", ContactBody.warningsSchema, "Ambiguous phone numbers."),
         ], to: customer, as: "Customer")
 
     private static let facts = Schema.object(

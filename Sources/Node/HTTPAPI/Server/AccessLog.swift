@@ -8,7 +8,7 @@ import Synchronization
 final class AccessLog: Sendable {
     enum Action: String {
         case read, found, journey, conversations, messages, report, changed, merged, unmerged, erased
-        case holdPlaced, holdReleased, created, linked, unlinked
+        case holdPlaced, holdReleased, created, linked, unlinked, declaredDifferent, declarationWithdrawn
     }
 
     private struct Note: Hashable {
@@ -66,7 +66,8 @@ final class AccessLog: Sendable {
     private func isReading(_ action: Action) -> Bool {
         switch action {
         case .read, .found, .journey, .conversations, .messages: true
-        case .report, .changed, .merged, .unmerged, .erased, .holdPlaced, .holdReleased, .created, .linked, .unlinked:
+        case .report, .changed, .merged, .unmerged, .erased, .holdPlaced, .holdReleased, .created, .linked, .unlinked,
+            .declaredDifferent, .declarationWithdrawn:
             false
         }
     }

@@ -99,7 +99,7 @@ enum CardMasking {
         let redactor = Redactor(services.system)
         for part in parts {
             do {
-                try await redactor.requireNoHold(on: id)
+                guard try await HoldCoverage(services.system).cause(for: id) == nil else { return }
                 try await RedactionRoutes.audit(part, of: id, request, services)
                 let redacted = try await redactor.redact(part, of: id)
                 // A node that cannot write has logged the cause.

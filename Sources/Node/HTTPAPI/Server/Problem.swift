@@ -173,6 +173,7 @@ extension Problem {
         case let problem as Problem: self = problem
         case let refusal as AdmissionGate.Refusal: self = Problem(refusal)
         case let error as CallError: self = Problem(error)
+        case is UnreadableEntity: self = Problem(CallError.notExecuted(.unreadable))
         case let error as FormatUnavailable:
             self = .floorTooLow(error.current, for: "this request", requiring: error.required)
         case is CancellationError: self = .outcomeUnknown("The node is stopping")

@@ -29,11 +29,12 @@ struct ReportSelection {
     mutating func journey(_ centre: CentreState) async throws -> [JourneyEvent] {
         var reader = JourneyReader(group.members, after: .start, count: 200, services.system)
         var filter = JourneyFilter(of: group.members, access)
+        var expiry = JourneyExpiry(of: group.primary.id, centre, at: services.now, services.system)
         var events: [JourneyEvent] = []
         for _ in 0..<Self.eventLimit {
             guard let (event, owner, _) = try await reader.next() else { return events }
             if let conversation = event.conversation { named.insert(conversation) }
-            guard group.legalHold != nil || centre.isKept(event, at: services.now) else { continue }
+            guard try await expiry.keeps(event) else { continue }
             var isUnverified = isTracked(event, of: owner)
             if let conversation = event.conversation { isUnverified = try await filter.isUnverified(conversation) }
             if admits(isUnverified: isUnverified, isVisible: try await filter.shows(event)) { events.append(event) }

@@ -3,9 +3,10 @@
 from concurrent.futures import ThreadPoolExecutor
 from itertools import count
 
+from support.api import refused
 from support.nodes import Nodes
 from support.shards import shard_number
-from support.waiting import until_equal
+from support.waiting import until
 
 
 def test_a_mail_right_after_a_write_of_its_address_creates_no_second_customer():
@@ -32,7 +33,7 @@ def test_a_mail_right_after_a_write_of_its_address_creates_no_second_customer():
     assert set(results) == {True}
 
 
-def test_a_write_warns_of_an_address_whose_shard_is_down():
+def test_a_write_changes_nothing_while_the_shard_of_its_address_is_down():
     with Nodes(5, shards=8) as nodes:
         api, lost = nodes.apis["n1"], {"n4", "n5"}
         shards = api.get("/cluster/shards")["items"]
@@ -48,12 +49,45 @@ def test_a_write_warns_of_an_address_whose_shard_is_down():
 
         customer = next(filter(serves, (api.post("/customers", {"name": "Ann"})["id"] for _ in count())))
         indexed, pending = address(is_down=False), address(is_down=True)
-        assert "customerWarnings" not in api.call("PATCH", f"/customers/{customer}", {"emails": [indexed]})
+        path, both = f"/customers/{customer}", {"name": "Anna", "emails": [indexed, pending]}
 
         nodes.kill(*lost)
-        written = api.call("PATCH", f"/customers/{customer}", {"emails": [indexed, pending]})
-        detail = f"{pending} may not lead to this customer yet, so a contact can create a second one"
-        assert written["customerWarnings"] == [{"pointer": "/emails", "detail": detail}]
+        until(lambda: api.request("GET", f"/customers?email={indexed}").is_success, "the other shards' leaders")
+        before = until(lambda: (read := api.request("GET", path)).is_success and read.json(), "the customer's leader")
+        refused(api.request("PATCH", path, both), 503)
+        assert api.get(path)["name"] == before["name"] == "Ann"
+        assert api.get("/customers", email=indexed)["items"] == []
 
         nodes.start(*lost)
-        until_equal(lambda: [found["id"] for found in api.get("/customers", email=pending)["items"]], [customer])
+        until(lambda: api.request("PATCH", path, both).is_success, "the write")
+        assert [found["id"] for found in api.get("/customers", email=pending)["items"]] == [customer]
+
+
+def test_of_concurrent_writes_with_one_external_id_only_one_succeeds():
+    with Nodes(3, shards=8) as nodes, ThreadPoolExecutor(6) as pool:
+        for round in range(10):
+
+            def create(number, round=round):
+                customer = {"externalIds": [f"a{round}", f"b{round}"][:: (-1) ** number], "emails": [f"{round}@a.org"]}
+                return nodes.apis[nodes.names[number % 3]].request("POST", "/customers", customer)
+
+            responses = sorted(pool.map(create, range(6)), key=lambda response: response.status_code)
+
+            assert [response.status_code for response in responses] == [201] + [409] * 5
+            for query in ({"externalId": f"b{round}"}, {"email": f"{round}@a.org"}):
+                assert nodes.apis["n1"].post("/customers/resolve", query)["customer"]["id"] == responses[0].json()["id"]
+
+
+def test_a_first_contact_and_a_write_at_the_same_moment_leave_one_customer():
+    with Nodes(3, shards=8) as nodes, ThreadPoolExecutor(2) as pool:
+        api = nodes.apis["n1"]
+        api.put("/queues/mail", {"name": "Mail"})
+        for id in (f"crm-{number}" for number in range(40)):
+            mail = {"mediaType": "email", "queue": "mail", "customer": {"externalId": id}}
+            write = pool.submit(api.request, "POST", "/customers", {"name": "Ann", "externalIds": [id]})
+            contact = pool.submit(nodes.apis["n2"].post, "/conversations", mail).result()
+            status = write.result().status_code
+
+            [found] = api.get("/customers", externalId=id)["items"]
+            assert contact.get("customerId", found["id"]) == found["id"]
+            assert (status, found.get("name")) in [(201, "Ann"), (409, None)]

@@ -122,6 +122,34 @@ def test_a_hold_covers_anonymous_conversations_with_the_customers_address():
         until_equal(lambda: api.request("GET", path).status_code, 404)
 
 
+def test_retention_spares_a_record_with_a_held_address_and_the_tasks_of_a_protected_chat():
+    with Nodes(1, shards=2, test_clock=True, evictAfterSeconds=0, conversationDays=1, journeyDays=1) as nodes:
+        api = configure(nodes)
+        twin = Case(api, "twin")
+        held = api.post("/customers", {"name": "Held", "emails": ["twin@example.org"]})["id"]
+        api.put(f"/customers/{held}/legal-hold", {"reason": "Case 17"})
+        chain = [api.post("/conversations", {"mediaType": "chat", "queue": "mail"})["id"]]
+        api.post(f"/conversations/{chain[0]}/end")
+        api.put(f"/conversations/{chain[0]}/protection", None)
+        for _ in range(2):
+            chain.append(api.post("/workitems", {"worktype": "claim", "name": "Task", "conversation": chain[-1]})["id"])
+            api.post(f"/workitems/{chain[-1]}/cancel")
+        nodes.wait_until_evicted(5)
+        before = twin.data()
+
+        def statuses():
+            return [api.request("GET", f"/conversations/{id}").status_code for id in chain]
+
+        pass_until_deleted(nodes, Case(api, "free"))
+        assert all(before) and twin.data() == before
+        assert statuses() == [200] * 3
+
+        api.put(f"{twin.path}/different-from/{held}", None)
+        api.delete(f"/conversations/{chain[0]}/protection")
+        twin.expect_deleted()
+        until_equal(statuses, [404] * 3)
+
+
 def test_a_protected_conversation_outlasts_its_journey_but_not_an_erasure():
     with Nodes(1, shards=1, test_clock=True, evictAfterSeconds=0) as nodes:
         api = configure(nodes)

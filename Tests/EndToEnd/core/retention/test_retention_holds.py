@@ -103,10 +103,12 @@ def test_failed_tasks_and_trigger_runs_stay(stack, centre, capture, work, receiv
 def test_no_erasure_by_address_deletes_a_held_customers_contact(stack, centre, outbound):
     shared, own = new_number(), new_number()
     contacts = f"/contact-lists/{outbound.contact_list([shared, own])}/contacts"
-    release = hold(stack, centre.customer("Zoe", phones=[shared]))
+    zoe, partner = centre.customer("Zoe", phones=[shared]), centre.customer("Max", phones=[shared, own])
+    release = hold(stack, zoe)
+    stack.admin.put(f"/customers/{partner}/different-from/{zoe}", None)
 
     refused(stack.admin.request("POST", "/contact-erasures", {"address": shared}), 409)
-    erasure = stack.admin.delete(f"/customers/{centre.customer('Max', phones=[shared, own])}")
+    erasure = stack.admin.delete(f"/customers/{partner}")
     until_equal(lambda: stack.admin.get(f"/cluster/operations/{erasure['id']}")["state"], "done")
 
     assert [each["values"]["phone"] for each in stack.admin.get(contacts)["items"]] == [shared]

@@ -8,7 +8,6 @@ import pytest
 from support.api import refused
 from support.fixtures import own_stack
 from support.sheets import assert_refused, imported, outcomes, warning_lines, workbook
-from support.waiting import until
 
 stack = own_stack()
 PHONE = "+493023125101"
@@ -29,12 +28,7 @@ def found(api, **identifier):
 
 
 def existing(api, **fields):
-    id = api.post("/customers", fields)["id"]
-    for kind in ("email", "phone", "externalId"):
-        for value in fields.get(f"{kind}s", []):
-            query = {kind: value}
-            until(lambda query=query: id in [each["id"] for each in found(api, **query)], "the index")
-    return id
+    return api.post("/customers", fields)["id"]
 
 
 def test_a_repeated_import_doubles_nothing_and_a_later_one_only_adds(centre, api, load):
@@ -130,7 +124,7 @@ def test_concurrent_changes_of_one_customer_are_all_kept(api, load):
 
 
 def test_concurrent_files_with_different_columns_create_each_customer_once(load):
-    rows = "".join(f"\n{n},d{n}@example.com" for n in range(40))
+    rows = "".join(f"\nd{n},d{n}@example.com" for n in range(40))
 
     with ThreadPoolExecutor() as pool:
         reports = pool.map(load, [f"customer id,email{rows}", f"row,email{rows}"])
@@ -139,12 +133,12 @@ def test_concurrent_files_with_different_columns_create_each_customer_once(load)
 
 
 def test_a_whole_name_completes_a_part_and_is_never_replaced_by_one(api, load):
-    id = existing(api, name="Anna", emails=["a@example.com"], phones=[PHONE], externalIds=["1"])
+    id = existing(api, name="Anna", emails=["a@example.com"], phones=[PHONE], externalIds=["2"])
 
     assert outcomes(load("email,name\na@example.com,Anna van Berg")) == {"updated": 1}
-    for file in ("customer id,first name,last name\n1,,van Berg", "email,name\na@example.com,Anna"):
+    for file in ("customer id,first name,last name\n2,,van Berg", "email,name\na@example.com,Anna"):
         assert outcomes(load(file)) == {"unchanged": 1}
-    assert_refused(load("customer id,last name\n1,Lund"), {2: "whole name"})
+    assert_refused(load("customer id,last name\n2,Lund"), {2: "whole name"})
     assert_refused(load(f"phone,last name\n{PHONE},van Berg"), {2: "belongs to Anna van Berg"})
 
     assert api.get(f"/customers/{id}")["name"] == "Anna van Berg"

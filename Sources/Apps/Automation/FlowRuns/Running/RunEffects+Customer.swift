@@ -62,7 +62,12 @@ extension RunEffects {
         let elsewhere = try await cluster.resolveCustomer(document: contact)
         guard elsewhere["match"] != "none" else {
             let lists = (contact.members ?? []).map { JSONValue.Member($0.name + "s", [$0.value]) }
-            return try await client.createCustomer(document: .object(lists), key: key)
+            do {
+                return try await client.createCustomer(document: .object(lists), key: key)
+            } catch let error as TandemError where error.status == 409 {
+                // Another conversation has just created the customer with this external id.
+                return try await client.resolveCustomer(document: contact)["customer"]
+            }
         }
         // The link lets an erasure reach the conversation.
         if conversation.customerId == nil, let id = elsewhere["customer"]?["id"]?.text {

@@ -32,11 +32,13 @@ struct LateErasure: Sendable {
         guard try await !isContinued(job.key, mark) else {
             return try await leave(job.key, because: "The customer has continued it since the erasure.")
         }
+        guard try await !services.complianceClient.hasLegalHold(onConversation: job.key) else {
+            return try await leave(job.key, because: "It is held.")
+        }
         guard let id = conversation.customerId else { return try await isolate(conversation) }
         guard let (owner, version) = try await cluster.ifPresent({ try await $0.customerRecord(id) }) else {
             return wait(for: conversation)
         }
-        guard try await !services.anyIsHeld([owner]) else { return try await leave(job.key, because: "It is held.") }
         if owner.externalIds == [Self.placeholder(for: job.key)] {
             return conversation.endedAt == nil ? wait(for: conversation) : try await erase(id)
         }

@@ -61,15 +61,14 @@ struct VisitorWork: Sendable {
             owner = try await cluster.ifPresent { try await $0.customerRecord(id).customer }
             // The customer is being erased.
             guard let owner else { return Self.longPause }
-            let isPlaceholder = owner.externalIds == [placeholder]
             // Once an agent has confirmed the link, the work is the customer's.
-            guard isPlaceholder || work.customerUnverified == true else { return nil }
-            if try await cluster.legalHold(onCustomer: id).active { return 86_400 }
-            if isPlaceholder {
-                guard try await records.hasRoomForErasure() else { return Self.longPause }
-                try await records.count(cluster.eraseCustomer(id, includesMerged: false))
-                return nil
-            }
+            guard owner.externalIds == [placeholder] || work.customerUnverified == true else { return nil }
+        }
+        if try await cluster.hasLegalHold(onConversation: work.id) { return 86_400 }
+        if let owner, owner.externalIds == [placeholder] {
+            guard try await records.hasRoomForErasure() else { return Self.longPause }
+            try await records.count(cluster.eraseCustomer(owner.id, includesMerged: false))
+            return nil
         }
         guard work.endedAt != nil else { return try await cancel(work) }
         if let owner, try await isOnlyFor(work, owner) {

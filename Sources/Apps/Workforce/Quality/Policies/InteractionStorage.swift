@@ -81,7 +81,7 @@ struct InteractionStorage {
         if !isDue { next.add(interaction.deleteAt) }
         if hasScreens, let time = interaction.screensDeleteAt, time > now { next.add(time) }
         guard isDue || (hasScreens && interaction.screensDeleteAt ?? .distantFuture <= now) else { return next }
-        let isHeld = try await stores.cluster.hasLegalHold(on: conversation)
+        let isHeld = try await stores.cluster.hasLegalHold(onConversation: conversation.id)
         try await services.database.transaction { transaction in
             let store = InteractionStore(services, in: transaction)
             guard let current = try await store.lock(interaction.id)
@@ -184,16 +184,5 @@ struct InteractionStorage {
             try await health.didFail(error.isRefusal ? .account : .passing, error.description)
             throw error
         }
-    }
-}
-
-extension TandemClient {
-    fileprivate func hasLegalHold(on conversation: Conversation) async throws -> Bool {
-        guard let customer = conversation.customerId else {
-            // An anonymous conversation is held if it carries a held customer's address.
-            guard conversation.customer?.isEmpty == false || conversation.callback != nil else { return false }
-            return try await heldConversations().contains(conversation.id)
-        }
-        return try await ifPresent { try await $0.legalHold(onCustomer: customer) }?.active == true
     }
 }
