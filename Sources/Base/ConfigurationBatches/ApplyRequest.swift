@@ -49,6 +49,7 @@ package struct ApplyRequest: Sendable {
         .optional("dryRun", .flag, standard: false, "Validates and plans without writing."),
         .optional("replace", .flag, standard: false, "Resets the fields that an entry leaves out."),
         .optional("includeDocuments", .flag, standard: false, "Returns each created or changed document."),
+        .optional("force", .flag, "Also makes changes that break documents, and writes documents that are broken."),
     ]
     package static let schema = Schema.named("ApplyRequest", .object(fields))
 
@@ -56,6 +57,7 @@ package struct ApplyRequest: Sendable {
     package var isDryRun: Bool
     package let replaces: Bool
     package var includesDocuments = false
+    package var isForced = false
 
     package init(entries: [Entry], isDryRun: Bool, replaces: Bool) {
         self.entries = entries
@@ -77,6 +79,7 @@ package struct ApplyRequest: Sendable {
         isDryRun = json["dryRun"]?.flag ?? false
         replaces = json["replace"]?.flag ?? false
         includesDocuments = json["includeDocuments"]?.flag ?? false
+        isForced = json["force"]?.flag ?? false
     }
 
     package var json: JSONValue {
@@ -86,10 +89,11 @@ package struct ApplyRequest: Sendable {
                 .setting("expected", to: entry.expected)
                 .setting("createOnly", to: entry.isCreateOnly ? JSONValue.flag(true) : nil)
         }
-        return [
+        let request: JSONValue = [
             "entries": .list(items), "dryRun": .flag(isDryRun), "replace": .flag(replaces),
             "includeDocuments": .flag(includesDocuments),
         ]
+        return isForced ? request.setting("force", to: .flag(true)) : request
     }
 
     /// The entries that repeat the kind and id of an earlier one.

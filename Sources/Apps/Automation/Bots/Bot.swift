@@ -136,11 +136,12 @@ package struct Bot: DraftedKind {
         try await BotCheck.problems(ofReferencesIn: self, services) + gaps(services.catalogue).map(\.problem)
     }
 
+    package func typeProblems(_ services: Services) async throws -> [FieldProblem] { failingTemplates }
+
     package func problemsOfPublishing(_ services: Services) async throws -> [FieldProblem] {
-        let failures = try await BotRunner(services).results(ofTestsIn: self).enumerated().compactMap { index, result in
+        try await BotRunner(services).results(ofTestsIn: self).enumerated().compactMap { index, result in
             result.failure.map { FieldProblem("/tests/\(index)/message", $0) }
         }
-        return typeProblems + failures
     }
 
     package static func didChange(

@@ -13,7 +13,7 @@ struct BotCheck {
     static let reservedNames = ["intent", "reason"]
 
     private(set) var problems: [FieldProblem] = []
-    /// The templates that always fail. They prevent only the publishing of a draft, because released routes accept them.
+    /// The templates that always fail.
     private(set) var typeProblems: [FieldProblem] = []
 
     init(_ bot: Bot) {

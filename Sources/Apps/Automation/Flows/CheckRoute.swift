@@ -50,7 +50,7 @@ struct CheckRoute: Sendable {
         let program = try await review.program(of: document, id: body["id"]?.text ?? "", for: user)
         var report = try await review.report(
             on: program, for: user, runsTests: body["runTests"]?.flag ?? true,
-            hasStrictTypes: body["strictTypes"] == true)
+            hasStrictTypes: body["strictTypes"] != false)
         for (index, finding) in report.findings.enumerated() {
             report.findings[index].yamlLine = node?.line(at: finding.pointer)
         }

@@ -15,7 +15,7 @@ struct FlowReview: Sendable {
     }
 
     static let strictTypes = Schema.Field.optional(
-        "strictTypes", .flag, "Makes errors of the mistakes of type that the live version does not have.")
+        "strictTypes", .flag, "With false, new mistakes of type are warnings. Default: true.")
     /// The table evaluations, bot turns and searches of all tests of one flow.
     private static let evaluationLimit = 1_000
     /// No further test starts after this many steps.
@@ -73,15 +73,19 @@ struct FlowReview: Sendable {
         return program
     }
 
-    /// - Parameter hasStrictTypes: makes errors of those mistakes of type that the live version does not have.
+    /// - Parameter hasStrictTypes: false makes warnings of all mistakes of type.
     func report(
         on program: FlowProgram, for user: Principal, runsTests: Bool, hasStrictTypes: Bool
     ) async throws -> Report {
         let targets = FlowTargets(self, for: user)
         let checker = FlowChecker(program, targets: try await targets.read(for: program))
         var report = Report(findings: checker.findings, variables: checker.variablePaths)
-        if hasStrictTypes { try await enforceTypes(in: &report.findings, of: program.root.id, targets, for: user) }
-        guard runsTests, program.flow.obstacles.isEmpty else { return report }
+        if runsTests, program.flow.obstacles.isEmpty { try await test(program, targets, into: &report) }
+        try await tolerate(&report.findings, of: program, for: user, hasStrictTypes: hasStrictTypes)
+        return report
+    }
+
+    private func test(_ program: FlowProgram, _ targets: FlowTargets, into report: inout Report) async throws {
         var evaluations = 0
         func resolve(_ request: FlowRequest) async throws -> FlowResult? {
             guard case .lookup(let lookup) = request else {
@@ -115,25 +119,6 @@ struct FlowReview: Sendable {
                 let detail =
                     "the test was not run, because the decision table \"\(table.id)\" changes in the same batch"
                 report.findings.append(FlowFinding(.testSkipped, "/tests/\(index)", detail))
-            }
-        }
-        return report
-    }
-
-    /// A mistake that is live already stays a warning, so that it cannot hold up an urgent change elsewhere.
-    private func enforceTypes(
-        in findings: inout [FlowFinding], of id: String, _ targets: FlowTargets, for user: Principal
-    ) async throws {
-        guard findings.contains(where: { $0.code == .type }) else { return }
-        var live: [FlowFinding] = []
-        if let program = try await library.program(id), user.sees(program.flow.division) {
-            live = FlowChecker(program, targets: try await targets.read(for: program, checksMembers: false)).findings
-        }
-        for (index, finding) in findings.enumerated() where finding.code == .type {
-            if let known = live.firstIndex(where: { $0.step == finding.step && $0.detail == finding.detail }) {
-                live.remove(at: known)
-            } else {
-                findings[index].isEnforced = true
             }
         }
     }

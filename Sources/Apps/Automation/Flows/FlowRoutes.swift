@@ -141,7 +141,7 @@ struct FlowRoutes: Sendable {
         guard flow.hasUnpublishedChanges else { return flow }
         return try await store.publish(
             flow.draft, id: call["id"], over: flow, note: body["note"]?.text,
-            hasStrictTypes: body["strictTypes"] == true, by: user
+            hasStrictTypes: body["strictTypes"] != false, by: user
         ).flow
     }
 

@@ -7,17 +7,15 @@ import JSONDocuments
 extension FlowStore: ReferenceSource {
     /// The findings that a change of another document can cause.
     private static let referenceCodes: [FlowFinding.Code] = [
-        .unknownReference, .unpublished, .division, .contract, .unknownVariable, .recursion, .sensitive,
+        .unknownReference, .unpublished, .division, .contract, .unknownVariable, .recursion, .sensitive, .type,
     ]
     private static let fields = Flow.referenceFields.map {
         ReferenceField("steps/*/\($0.name)", $0.kind.rawValue, strength(of: $0.kind))
     }
-    /// Reads what any author can.
-    private static let checker = Principal(
-        id: "apps:references", name: "references", clusterRoles: [.integration], divisions: ["*"], permissions: [])
 
     var kind: (id: String, singular: String) { (Self.kind, "flow") }
     var referenceFields: [ReferenceField] { Self.fields }
+    var refusesDeletionInUse: Bool { true }
 
     func allows(_ user: Principal, toRead document: DocumentOutline) -> Bool {
         user.has(.readFlows) && user.sees(document.division)
@@ -37,9 +35,10 @@ extension FlowStore: ReferenceSource {
 
     func problems(ofStored id: String) async throws -> [FieldProblem] {
         guard let program = try await review.library.program(id) else { return [] }
-        let targets = try await FlowTargets(review, for: Self.checker).read(for: program, checksMembers: false)
-        return FlowChecker(program, targets: targets).findings.filter { Self.referenceCodes.contains($0.code) }.map {
-            FieldProblem($0.pointer, ($0.step.map { "in the step “\($0)”, " } ?? "") + $0.detail)
+        return try await review.findings(ofLive: program).filter { Self.referenceCodes.contains($0.code) }.map {
+            // Without a pointer, a mistake of type counts only when a change causes it.
+            FieldProblem(
+                $0.code == .type ? "" : $0.pointer, ($0.step.map { "in the step “\($0)”, " } ?? "") + $0.detail)
         }
     }
 
@@ -63,7 +62,7 @@ extension FlowStore: ReferenceSource {
         kind == .agents ? .membership : .enforced
     }
 
-    private static func references(in document: JSONValue) -> [Reference] {
+    static func references(in document: JSONValue) -> [Reference] {
         // A flow that reads the type of its conversation may have a queue for each type.
         let treatsAllAlike = document["steps"]?.encodedText.contains("mediaType") != true
         return Flow(document).placedReferences.map { placed in

@@ -32,7 +32,9 @@ extension FlowStore {
         let published = wasPublished ? entry.document : nil
         var result = EntryResult(kind: entry.kind, id: id, before: nil, after: published ?? draft)
         if let published {
-            result.warnings = try await check(published, id: id, runsTests: false, for: user).findings.map(\.problem)
+            // Its mistakes of type have been live before.
+            let checked = try await check(published, id: id, runsTests: false, hasStrictTypes: false, for: user)
+            result.warnings = checked.findings.map(\.problem)
         }
         try await change(id, from: nil) { transaction in
             try await putBackVersions(parts, of: kept.get("id"), as: id, transaction)

@@ -67,7 +67,7 @@ struct FlowStore: Sendable {
     /// Checks and tests a document, and adds it as a version. A draft with unpublished changes is kept.
     func publish(
         _ document: JSONValue, id: String, over old: StoredFlow?, note: String? = nil, rolledBackFrom: Int? = nil,
-        hasStrictTypes: Bool = false, by user: Principal
+        hasStrictTypes: Bool = true, by user: Principal
     ) async throws -> (flow: StoredFlow, warnings: [FieldProblem]) {
         let document = try admit(document, over: old, by: user)
         // A rollback is for emergencies: old tests must not prevent it because a table has changed since.
@@ -108,7 +108,7 @@ struct FlowStore: Sendable {
 
     /// Refuses a document that cannot be published.
     func check(
-        _ document: JSONValue, id: String, runsTests: Bool, hasStrictTypes: Bool = false, for user: Principal
+        _ document: JSONValue, id: String, runsTests: Bool, hasStrictTypes: Bool, for user: Principal
     ) async throws -> (program: FlowProgram, findings: [FlowFinding]) {
         let program = try await review.program(of: document, id: id, for: user)
         let findings = try await review.report(

@@ -12,6 +12,8 @@ struct FlowTargets {
     /// With more pages of 500 agents, members' skills are not checked.
     private static let agentPageLimit = 200
     private static let referenceLimit = 1_000
+    /// The versions of a table that the cluster retains.
+    private static let tableVersionLimit = 50
 
     let cluster: TandemClient
     private let review: FlowReview
@@ -121,11 +123,19 @@ struct FlowTargets {
         }
         let number = reference.version.map { min(max($0, 1), 1_000_000) }
         if let version = try await read(.version(.decisionTables, reference.id, number: number)),
-            let table = version["document"]
+            let table = version["document"], try await !isDisplaced(reference)
         {
             return Self.target(table: table, schema: version["schemaDocument"])
         }
         return try await document(reference).map { unpublished(in: $0["division"]?.text) }
+    }
+
+    /// Returns whether the table's planned version takes the place of the fixed one that a step names.
+    private func isDisplaced(_ table: FlowReference) async throws -> Bool {
+        guard let pinned = table.version, planned[table.name]?.outcome == .changed,
+            let latest = try await read(.version(.decisionTables, table.id))?.int(at: "version")
+        else { return false }
+        return pinned <= latest + 1 - Self.tableVersionLimit
     }
 
     /// Any attribute without a source is an input, because a cell can compare with one that has no column.

@@ -133,7 +133,7 @@ package struct DraftStore<Kind: DraftedKind>: Sendable {
         // These checks can take seconds, so they run outside the lock.
         let complete = try await withSecrets(checked.document, of: checked)
         let candidate = try Kind(json: complete, schema: schema)
-        var problems = try await candidate.problems(checkedWith: services)
+        var problems = try await published.review(candidate, id: id, by: user).errors
         if problems.isEmpty { problems = try await candidate.problemsOfPublishing(services) }
         guard problems.isEmpty else { throw Problem.invalid(problems) }
         let result = try await change(id, by: user, check: check) { current, transaction in

@@ -7,7 +7,7 @@ enum ReferenceRoutes {
         static let rules = [
             "singular": FieldRule(note: "Its kind in words."), "link": FieldRule(note: "Its page in the web app."),
             "pointers": FieldRule(note: "The first places where it names the document."),
-            "preventsDeletion": FieldRule(note: "Whether a strict deletion is refused for it."),
+            "preventsDeletion": FieldRule(note: "Whether a deletion without force is refused for it."),
         ]
 
         let kind: String
@@ -23,7 +23,7 @@ enum ReferenceRoutes {
         static let rules = [
             "usedBy": FieldRule(note: "The first 200 users that you may read."),
             "count": FieldRule(note: "All users."), "hidden": FieldRule(note: "The users that you may not read."),
-            "preventsDeletion": FieldRule(note: "Whether a strict deletion is refused."),
+            "preventsDeletion": FieldRule(note: "Whether a deletion without force is refused."),
             "canBeUsed": FieldRule(note: "Whether any field can name a document of its kind."),
             "causes": FieldRule(note: "Why the document itself is broken, in sentences."),
         ]

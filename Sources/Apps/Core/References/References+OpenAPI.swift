@@ -3,10 +3,13 @@ import Hummingbird
 import JSONDocuments
 
 extension References {
-    private static let strictness: JSONValue = [
+    private static let batchPaths = [
+        RequestGuard.clusterBatch, ["app-configuration", "apply"], ["history", "{id}", "restore"],
+    ]
+    private static let modeHeader: JSONValue = [
         "name": .text(RequestGuard.header.description), "in": "header", "required": false,
-        "description": "With strict, a change that would break another document is refused.",
-        "schema": ["type": "string", "enum": ["strict"]],
+        "description": "force makes a change that breaks documents. strict lists them in every such refusal.",
+        "schema": ["type": "string", "enum": .list(RequestGuard.modes.keys.sorted().map(JSONValue.text))],
     ]
     private static let brokenHeaders: [JSONValue.Member] = [
         .init(
@@ -25,15 +28,15 @@ extension References {
         _ operation: JSONValue, method: String, at segments: [String], _ services: Services
     ) -> JSONValue {
         guard let method = HTTPRequest.Method(method.uppercased()),
-            segments == ["app-configuration", "apply"] || RequestGuard.changesDocument(method, at: segments, services)
+            batchPaths.contains(segments) || RequestGuard.changesDocument(method, at: segments, services)
         else { return operation }
-        let strict = operation.setting("parameters", to: .list(operation.items(at: "parameters") + [strictness]))
-        guard method == .delete else { return strict }
+        let guarded = operation.setting("parameters", to: .list(operation.items(at: "parameters") + [modeHeader]))
+        guard method == .delete else { return guarded }
         let responses = (operation["responses"]?.members ?? []).map { response -> JSONValue.Member in
             guard response.name.hasPrefix("2") else { return response }
             let headers = JSONValue.object((response.value["headers"]?.members ?? []) + brokenHeaders)
             return .init(response.name, response.value.setting("headers", to: headers))
         }
-        return strict.setting("responses", to: .object(responses))
+        return guarded.setting("responses", to: .object(responses))
     }
 }

@@ -58,7 +58,7 @@ extension References: ChangeGuard {
     package static func prepare(
         _ batch: ApplyRequest, plan: [EntryResult], by user: Principal, _ services: Services
     ) async throws -> BatchCheck {
-        var check = ChangeCheck(services, user: user, isStrict: RequestGuard.isStrict)
+        var check = ChangeCheck(services, user: user)
         let planned = Dictionary(plan.map { ($0.name, $0) }) { first, _ in first }
         let edits = batch.entries.filter {
             $0.document != nil && planned[$0.name].map(ClusterKind.mayAffectUsers) ?? true

@@ -51,7 +51,7 @@ struct AgentScript: DraftedKind {
             + check(services).problems
     }
 
-    func problemsOfPublishing(_ services: Services) async throws -> [FieldProblem] {
+    func typeProblems(_ services: Services) async throws -> [FieldProblem] {
         try await check(services).typeProblems
     }
 

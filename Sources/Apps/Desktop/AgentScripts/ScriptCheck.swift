@@ -8,7 +8,7 @@ struct ScriptCheck {
     private static let blockLimit = 300
 
     private(set) var problems: [FieldProblem] = []
-    /// They prevent only the publishing of a draft, because released routes accept them.
+    /// The expressions and templates that always fail.
     private(set) var typeProblems: [FieldProblem] = []
     private let script: AgentScript
     private let contracts: [String: DataActionContract]

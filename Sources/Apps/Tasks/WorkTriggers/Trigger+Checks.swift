@@ -44,15 +44,21 @@ extension Trigger {
         }
     }
 
-    /// Returns the mistakes of type by their pointers. They never prevent saving, because released routes accept them.
-    var typeWarnings: [String: String] {
+    func typeProblems(_ services: Services) async throws -> [FieldProblem] {
+        typeReports.sorted { $0.key < $1.key }.flatMap { pointer, report in
+            report.fatalMistakes.map { FieldProblem(pointer, $0) }
+        }
+    }
+
+    /// The checks of the condition and the inputs, by their pointers.
+    var typeReports: [String: TypeReport] {
         let types = FlowKind.workItem.type(ofVariable:)
         var reports: [String: TypeReport] = [:]
         reports["/condition"] = try? condition.map { try CELExpression($0).checkCondition(types) }
         for (name, text) in inputs ?? [:] {
             reports["/inputs/\(name.pointerEscaped)"] = try? TextTemplate(text).check(types)
         }
-        return reports.compactMapValues { $0.mistakes.first?.error.description }
+        return reports
     }
 
     private func contractProblems(_ services: Services) async throws -> [FieldProblem] {

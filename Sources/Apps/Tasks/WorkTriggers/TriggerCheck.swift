@@ -1,4 +1,5 @@
 import AppCore
+import Expressions
 
 /// The mistakes of type in an unsaved trigger's expressions.
 struct TriggerCheck: APIModel {
@@ -8,7 +9,9 @@ struct TriggerCheck: APIModel {
         let inputs: [String: String]?
     }
 
-    static let rules = ["warnings": FieldRule(note: "By the pointer of the field. They do not prevent saving.")]
+    static let rules = [
+        "warnings": FieldRule(note: "By the pointer of the field. One that makes its field useless prevents saving.")
+    ]
 
     let warnings: [String: String]
 
@@ -19,7 +22,7 @@ struct TriggerCheck: APIModel {
     }
 
     @Sendable private static func check(_: Call, _: Principal, _ input: TriggerCheckInput) -> TriggerCheck {
-        TriggerCheck(
-            warnings: Trigger(name: "", events: [], condition: input.condition, inputs: input.inputs).typeWarnings)
+        let reports = Trigger(name: "", events: [], condition: input.condition, inputs: input.inputs).typeReports
+        return TriggerCheck(warnings: reports.compactMapValues { $0.mistakes.first?.error.description })
     }
 }

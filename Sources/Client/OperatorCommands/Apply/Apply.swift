@@ -39,7 +39,7 @@ struct Apply: AsyncParsableCommand {
         var centre = try CentreFile(paths: file, isRecursive: recursive)
         if let secrets { centre.add(secrets: try CentreFile(paths: [secrets])) }
         let run = ApplyRun(
-            client: try ConfigurationClient(options, isStrict: references.strict), isDryRun: change.dryRun,
+            client: try ConfigurationClient(options, references: references), isDryRun: change.dryRun,
             replaces: replace, prunes: prune)
         try await run.run(centre).show(as: change.output)
     }
@@ -47,8 +47,15 @@ struct Apply: AsyncParsableCommand {
 
 /// The options of the commands that can break the users of a document.
 struct ReferenceOptions: ParsableArguments {
-    @Flag(help: "Change nothing if that would break another document, such as a flow that uses a deleted table.")
+    @Flag(help: "Also make changes that break documents, such as deleting a table that a flow uses.")
+    var force = false
+
+    @Flag(help: "Refuse to run against a node, which cannot check the applications' documents.")
     var strict = false
+
+    func validate() throws {
+        guard !force || !strict else { throw ValidationError("Give either --force or --strict.") }
+    }
 }
 
 /// The options of every command that changes the configuration.

@@ -14,12 +14,13 @@ struct ConfigurationClient: Sendable {
     private var localApplications: APIClient?
     private var serverCount = 1
     private var isStrict = false
+    private var isForced = false
 
     init(api: APIClient) { self.api = api }
 
-    /// - Parameter isStrict: refuses changes that would break other documents.
-    init(_ options: ServerOptions, isStrict: Bool = false) throws {
-        self.isStrict = isStrict
+    init(_ options: ServerOptions, references: ReferenceOptions? = nil) throws {
+        isStrict = references?.strict ?? false
+        isForced = references?.force ?? false
         api = try options.client(timeout: Self.timeout)
         localApplications = try options.localApplicationsClient(timeout: Self.timeout)
         serverCount = try options.servers.count
@@ -58,14 +59,17 @@ struct ConfigurationClient: Sendable {
     }
 
     func apply(_ request: ApplyRequest, in catalogue: KindCatalogue) async throws -> ApplyReport {
+        var request = request
+        request.isForced = isForced
         let body = request.json.encoded
         guard body.count <= ApplyRequest.byteLimit, request.entries.count <= ApplyRequest.entryLimit else {
             let limits = "\(ApplyRequest.entryLimit) entries and \(ApplyRequest.byteLimit >> 20) MiB"
             throw CommandFailure(.failed, "One command takes at most \(limits). Nothing was changed.")
         }
         var spansPlanes = request.entries.contains { catalogue.belongsToApplications($0.kind) }
-        // Only the applications know whether they use a document of the cluster, so deletions go through them.
-        if isStrict || !spansPlanes && request.entries.contains(where: { $0.document == nil }) {
+        // Only the applications know whether they use a document of the cluster. They also copy deleted tables.
+        let deletes = request.entries.contains { $0.document == nil }
+        if isStrict || !spansPlanes && (deletes || localApplications != nil) {
             let all = catalogue.applications == nil ? try await self.catalogue(covering: nil) : catalogue
             spansPlanes = all.applications?.isEmpty == false
             if isStrict, !spansPlanes {

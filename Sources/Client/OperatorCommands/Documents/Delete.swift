@@ -38,7 +38,7 @@ struct Delete: AsyncParsableCommand {
         let centre = file.isEmpty ? CentreFile(name: "the command") : try CentreFile(paths: file).checked()
         let targets: [Selection.Target] =
             try Selection.targets(in: selection) ?? centre.entries.map { ($0.kind, $0.id) }
-        let client = try ConfigurationClient(options, isStrict: references.strict)
+        let client = try ConfigurationClient(options, references: references)
         let found = try await Selection(targets, from: client, ignoresMissing: ignoreNotFound)
         let entries = found.groups.flatMap { group in
             group.ids.map { ApplyRequest.Entry(kind: group.kind.id, id: $0, document: nil) }

@@ -41,6 +41,7 @@ struct ApplyPlan {
         before = try await services.centre()
         after = before
         rules = RuleEditor(services.useCases, on: before, by: services.author(of: request))
+        rules.isForced = batch.isForced
         let all = ConfigurationKind.all.flatMap { kind in
             batch.entries.filter { $0.kind == kind.plural }.map { Item(entry: $0, kind: kind) }
         }

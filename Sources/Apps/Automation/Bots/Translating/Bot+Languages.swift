@@ -84,7 +84,7 @@ extension Bot {
     }
 
     /// The templates of any language that always fail.
-    var typeProblems: [FieldProblem] {
+    var failingTemplates: [FieldProblem] {
         BotCheck(self).typeProblems
             + servedLanguages.dropFirst().flatMap { language in
                 let translator = BotTranslator(self, into: language, TextCatalogue())

@@ -35,7 +35,8 @@ package struct FlowChecker {
 
     /// Warnings and mistakes of type get only half of the limit, so that they cannot hide an error.
     mutating func report(_ finding: FlowFinding) {
-        if findings.count < FlowLimits.findings / (finding.isError ? 1 : 2) { findings.append(finding) }
+        let share = finding.isError && finding.code != .type ? 1 : 2
+        if findings.count < FlowLimits.findings / share { findings.append(finding) }
     }
 
     mutating func report(_ code: FlowFinding.Code, _ step: Step, _ path: String, _ detail: String) {

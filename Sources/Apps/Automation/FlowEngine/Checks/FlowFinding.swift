@@ -28,8 +28,8 @@ package struct FlowFinding: Sendable {
     package var yamlLine: Int?
     package let detail: String
     package internal(set) var step: String?
-    /// Whether a ``Code/type`` finding prevents publishing. Clients of the released routes expect that it does not.
-    package var isEnforced = false
+    /// Makes a warning of an error, because it is forced or live already.
+    package var isTolerated = false
     private var position: (line: Int, column: Int)?
 
     package init(_ code: Code, _ pointer: String, _ detail: String) {
@@ -39,9 +39,8 @@ package struct FlowFinding: Sendable {
     }
 
     package var isError: Bool {
-        code == .type
-            ? isEnforced
-            : ![.unsetVariable, .slowLoop, .unstaffedSkill, .testSkipped, .doubtfulType, .ineffective, .unconfirmed]
+        !isTolerated
+            && ![.unsetVariable, .slowLoop, .unstaffedSkill, .testSkipped, .doubtfulType, .ineffective, .unconfirmed]
                 .contains(code)
     }
 

@@ -7,7 +7,7 @@ package enum FlowLimits {
     package static let calledFlows = 50
     static let steps = 500
     static let tests = 50
-    static let findings = 500
+    package static let findings = 500
     /// The characters of a message or an attribute.
     static let textLength = 4_096
     static let attributes = 100

@@ -67,7 +67,9 @@ struct BatchRoutes: Sendable {
         let batch = ApplyRequest(json: body)
         let problems = ApplyRequest.schema.problems(of: body) + batch.duplicates
         guard problems.isEmpty else { throw Problem.invalid(problems) }
-        let report = try await apply(batch, by: user, call.services)
+        let report = try await ChangeMode.$current.withValue(batch.isForced ? .force : ChangeMode.current) {
+            try await apply(batch, by: user, call.services)
+        }
         return Response(200, report.json(includingDocuments: batch.includesDocuments).encoded)
     }
 
@@ -101,8 +103,9 @@ struct BatchRoutes: Sendable {
                 // Two batches could otherwise lock their kinds in opposite orders.
                 try await transaction.lock("configuration batch")
                 let own = try await PendingBatch.$current.withValue(pending) { try await write(batch, by: user) }
-                let warnings = try await PendingBatch.$current.withValue(pending) { try await check?(plan.items + own) }
                 var report = try await refusingDeletionsInUse(plan, services)
+                let results = report.items + own
+                let warnings = try await PendingBatch.$current.withValue(pending) { try await check?(results) }
                 if !batch.isDryRun, !report.isRefused, own.allSatisfy({ $0.outcome != .refused }) {
                     try await transaction.fence()
                     do {
@@ -132,7 +135,7 @@ struct BatchRoutes: Sendable {
     /// The cluster does not know which of its documents the applications use, such as the queue of a web deployment.
     private func refusingDeletionsInUse(_ plan: ApplyReport, _ services: Services) async throws -> ApplyReport {
         let deleted = Set(plan.items.filter { $0.outcome == .deleted }.map(\.name))
-        guard !deleted.isEmpty else { return plan }
+        guard !deleted.isEmpty, ChangeMode.current != .force else { return plan }
         var errors: [String: [FieldProblem]] = [:]
         for (target, source) in try await services.enforcedUses(of: deleted) {
             errors[target, default: []].append(FieldProblem("", "is in use: \(source) refers to it"))
@@ -156,6 +159,7 @@ struct BatchRoutes: Sendable {
         var part = batch
         part.entries.removeAll { entry in descriptors.contains { $0.id == entry.kind } }
         part.isDryRun = isDryRun
+        part.isForced = ChangeMode.current == .force
         part.includesDocuments = isDryRun || batch.includesDocuments
         guard !part.entries.isEmpty else {
             var empty = ApplyReport()

@@ -33,6 +33,8 @@ package protocol ConfigurationKind: APIModel {
     static func problems(ofID id: String) -> [FieldProblem]
     /// Checks references to other things when the document is saved, and again when one of them changes.
     func problems(checkedWith services: Services) async throws -> [FieldProblem]
+    /// Finds the expressions and templates that always fail. Only new ones prevent saving.
+    func typeProblems(_ services: Services) async throws -> [FieldProblem]
     /// Whether a document is switched off by something other than its own fields, so that its faults raise no alert.
     static func isIdle(_ id: String, _ services: Services) async throws -> Bool
     /// Returns the type of the work that the document sends to a queue, service line or flow that it names.
@@ -58,6 +60,7 @@ extension ConfigurationKind {
     package var newValues: [String] { [] }
     package static func problems(ofID id: String) -> [FieldProblem] { [] }
     package func problems(checkedWith services: Services) async throws -> [FieldProblem] { [] }
+    package func typeProblems(_ services: Services) async throws -> [FieldProblem] { [] }
     package static func isIdle(_ id: String, _ services: Services) async throws -> Bool { false }
     package func mediaType(sentTo reference: Reference) -> String? { nil }
     package static func didChange(

@@ -47,8 +47,9 @@ extension ConfigurationStore: BatchKind {
             }
             // A secret that the entry leaves out keeps its value.
             let after = new.map { Self.secretFields.reduce($0.json) { $0.setting($1, to: $0[$1] ?? before?[$1]) } }
-            let result = EntryResult(
+            var result = EntryResult(
                 kind: entry.kind, id: entry.id, before: before, after: after, secrets: Self.secretFields)
+            result.warnings = new?.warnings ?? []
             if result.outcome != .unchanged { _ = try await change(entry.id, to: new, by: user) { _ in } }
             return result
         }

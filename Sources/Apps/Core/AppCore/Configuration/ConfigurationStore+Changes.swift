@@ -3,7 +3,7 @@ import JSONDocuments
 
 /// Validation and storage of a change, for routes and batches alike.
 extension ConfigurationStore {
-    typealias Validated = (json: JSONValue, division: String?)
+    typealias Validated = (json: JSONValue, division: String?, warnings: [FieldProblem])
 
     func validated(_ given: JSONValue, id: String, by user: Principal) async throws -> Validated {
         var body = try await withTimeZone(given, at: Kind.timeZonePath[...], id: id)
@@ -12,10 +12,11 @@ extension ConfigurationStore {
         }
         let document = try Kind(json: body, schema: schema)
         try requireOwnership(of: document.division, by: user)
-        let problems = try await Kind.problems(ofID: id) + document.problems(checkedWith: services)
+        let (errors, warnings) = try await review(document, id: id, by: user)
+        let problems = Kind.problems(ofID: id) + errors
         guard problems.isEmpty else { throw Problem.invalid(problems) }
         try await PreviousRelease.refuse(document.newValues, services)
-        return (schema.fillingDefaults(body), document.division)
+        return (schema.fillingDefaults(body), document.division, warnings)
     }
 
     private func withTimeZone(_ value: JSONValue, at path: ArraySlice<String>, id: String) async throws -> JSONValue {

@@ -12,7 +12,9 @@ extension ConfigurationStore {
         _ entry: ApplyRequest.Entry, with parts: DeletedParts?, by user: Principal
     ) async throws -> EntryResult {
         try await services.database.enclosingTransaction { transaction in
-            let result = try await apply(entry, replacing: true, by: user)
+            let result = try await ChangeMode.$isUndeleting.withValue(parts != nil) {
+                try await apply(entry, replacing: true, by: user)
+            }
             for part in Kind.parts { try await parts?.putBack(part, for: entry.id, in: transaction) }
             return result
         }

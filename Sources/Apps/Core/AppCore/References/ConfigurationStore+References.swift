@@ -4,6 +4,8 @@ import JSONDocuments
 extension ConfigurationStore: ReferenceSource {
     package var kind: (id: String, singular: String) { (Kind.info.path, Kind.info.singular) }
 
+    package var refusesDeletionInUse: Bool { Kind.refusesDeletionInUse }
+
     package var referenceFields: [ReferenceField] {
         services.referenceFields.withLock { known in
             if let fields = known[Kind.info.path] { return fields }
@@ -40,7 +42,9 @@ extension ConfigurationStore: ReferenceSource {
         guard let row = try await storedDocument(id, in: services.database), let document = try? decoded(row) else {
             return []
         }
-        return try await document.problems(checkedWith: services)
+        // Without a pointer, a mistake of type counts only when a change causes it.
+        let mistakes = try await document.typeProblems(services).map { FieldProblem("", $0.detail) }
+        return try await document.problems(checkedWith: services) + mistakes
     }
 
     package func isIdle(_ id: String) async throws -> Bool { try await Kind.isIdle(id, services) }

@@ -1,10 +1,12 @@
+import JSONDocuments
+
 /// A place where one configuration document names another.
 package struct Reference: Sendable {
     /// The effect of deleting the target on the document that names it.
     package enum Strength: Sendable {
         /// The document breaks, and a kind that refuses deletions in use always counts it.
         case enforced
-        /// The document breaks. Released routes delete the target all the same, unless the request is strict.
+        /// The document breaks, but a forced deletion of the target always succeeds.
         case needed
         /// As `needed`, but only the field's name suggests that its value is an id.
         case guessed
@@ -38,4 +40,10 @@ package struct Reference: Sendable {
 
     /// As in `queues/sales`.
     package var name: String { "\(kind)/\(id)" }
+
+    /// Whether a problem is about this reference, or about the list of ids that has it.
+    package func isSubject(of problem: FieldProblem) -> Bool {
+        pointer == problem.pointer
+            || pointer.hasPrefix(problem.pointer + "/") && Int(pointer.dropFirst(problem.pointer.count + 1)) != nil
+    }
 }

@@ -5,6 +5,8 @@ import JSONDocuments
 package protocol ReferenceSource: Sendable {
     var kind: (id: String, singular: String) { get }
     var referenceFields: [ReferenceField] { get }
+    /// Whether not even force deletes a document while another refers to it.
+    var refusesDeletionInUse: Bool { get }
 
     func allows(_ user: Principal, toRead document: DocumentOutline) -> Bool
     func allowsChanges(by user: Principal) -> Bool
@@ -21,6 +23,7 @@ package protocol ReferenceSource: Sendable {
 }
 
 extension ReferenceSource {
+    package var refusesDeletionInUse: Bool { false }
     package func problems(ofStored id: String) async throws -> [FieldProblem] { [] }
     package func isIdle(_ id: String) async throws -> Bool { false }
 
@@ -55,6 +58,18 @@ extension Services {
             }
         }
         return uses
+    }
+
+    /// Returns the references to missing documents that no deletion can leave behind, so that no feature expects them.
+    package func impossibleReferences(among references: [Reference]) async throws -> [Reference] {
+        var impossible: [Reference] = []
+        for source in referenceSources where source.refusesDeletionInUse {
+            let own = references.filter { $0.kind == source.kind.id && $0.strength == .enforced }
+            guard !own.isEmpty else { continue }
+            let found = Set(try await source.outlines(ids: own.map(\.id)).map(\.id))
+            impossible += own.filter { !found.contains($0.id) }
+        }
+        return impossible
     }
 
     /// Refuses with the names of the documents that refer to this one. Call it before the transaction that deletes it.

@@ -10,17 +10,16 @@ struct ChangeCheck {
 
     private let services: Services
     private let user: Principal
-    /// Whether the change is refused if it breaks something. Otherwise only its deletions are looked at.
-    private let isStrict: Bool
+    /// Of a forced change, only the deletions are looked at.
+    private let mode = ChangeMode.current
     private var deleted: [String: DocumentOutline] = [:]
     private var edited: [String] = []
     /// The keys of the faults that each dependent document has before the change.
     private var earlierFaults: [(name: String, keys: Set<String>)] = []
 
-    init(_ services: Services, user: Principal, isStrict: Bool) {
+    init(_ services: Services, user: Principal) {
         self.services = services
         self.user = user
-        self.isStrict = isStrict
     }
 
     /// False if the change cannot break anything.
@@ -28,7 +27,7 @@ struct ChangeCheck {
 
     /// Ignores the documents that the user may not change, so that a refusal reveals nothing about them.
     mutating func begin(deleting: [String], editing: [String]) async throws {
-        guard !deleting.isEmpty || (isStrict && !editing.isEmpty) else { return }
+        guard !deleting.isEmpty || (mode != .force && !editing.isEmpty) else { return }
         let inspection = Inspection(services)
         let graph = inspection.graph
         func changeable(_ names: [String]) async throws -> [DocumentOutline] {
@@ -36,7 +35,7 @@ struct ChangeCheck {
             return try await graph.outlines(allowed).filter { graph.allows(user, toRead: $0) }
         }
         for document in try await changeable(deleting) { deleted[document.name] = document }
-        guard isStrict else { return }
+        guard mode != .force else { return }
         edited = try await changeable(editing).map(\.name)
         let dependents = try await graph.dependents(of: Set(edited)).filter { deleted[$0] == nil }
         earlierFaults = try await services.assuming([]) {
@@ -51,9 +50,9 @@ struct ChangeCheck {
 
     /// Returns warnings by the name of the changed document.
     /// - Parameter hasRefusals: whether parts of the change were refused, so that the state is not the intended one.
-    /// - Throws: 409 if the check is strict and the change breaks a document.
+    /// - Throws: 409 if the change breaks a document and is not forced.
     func finish(hasRefusals: Bool = false) async throws -> [String: [FieldProblem]] {
-        guard isNeeded else { return [:] }
+        guard isNeeded, mode == .strict || !hasRefusals else { return [:] }
         let inspection = Inspection(services)
         let graph = inspection.graph
         var broken: [(document: DocumentOutline, causes: [String])] = []
@@ -68,11 +67,11 @@ struct ChangeCheck {
             }
             warnings[name, default: []].append(warning)
         }
-        for document in try await graph.users(of: Set(deleted.keys), includesCluster: isStrict)
+        for document in try await graph.users(of: Set(deleted.keys), includesCluster: mode == .strict)
         where deleted[document.name] == nil {
             var causes: [String] = []
             for target in Set(document.references.map(\.name)).sorted().compactMap({ deleted[$0] }) {
-                if isStrict, Self.preventsDeletion(document, of: target.kind) {
+                if mode != .force, Self.preventsDeletion(document, of: target.kind) {
                     let verb = document.kind == "decision-tables" && target.kind != "rules-schemas" ? "returns" : "uses"
                     causes.append("It \(verb) \(Self.phrase(target, graph)).")
                 } else {
@@ -119,9 +118,11 @@ struct ChangeCheck {
         if hidden > 0 {
             sentences.append("This would break \(hidden) \(hidden == 1 ? "item" : "items") that you may not see.")
         }
-        var problem = Problem(
-            409, "would-break", "The change would break something",
-            (sentences + ["Nothing changed."]).joined(separator: " "))
+        sentences.append("Nothing changed.")
+        if mode == .standard {
+            sentences.append("To make the change anyway, send Tandem-References: force, or give tandemctl --force.")
+        }
+        var problem = Problem(409, "would-break", "The change would break something", sentences.joined(separator: " "))
         let items = visible.prefix(Self.listLimit).compactMap {
             try? BrokenDocument($0.document, causes: $0.causes, graph).json()
         }

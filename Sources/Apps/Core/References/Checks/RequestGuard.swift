@@ -4,14 +4,14 @@ import Hummingbird
 import JSONDocuments
 import TandemSDK
 
-/// Applies ``ChangeCheck`` to a request that changes or deletes one document, in either plane.
+/// Applies ``ChangeCheck`` to a request that changes or deletes one document, in either plane, and to a batch
+/// for the cluster alone.
 struct RequestGuard {
-    /// Whether the current request has asked to be refused if it breaks something.
-    @TaskLocal static var isStrict = false
-
     static let header: StaticString = "Tandem-References"
     static let namesHeader: StaticString = "Tandem-Broken"
     static let countHeader: StaticString = "Tandem-Broken-Count"
+    static let modes: [String: ChangeMode] = ["force": .force, "strict": .strict]
+    static let clusterBatch = ["configuration", "apply"]
     private static let publishing = ["publish", "rollback"]
     /// The most names in the header of a response.
     static let nameLimit = 50
@@ -27,28 +27,47 @@ struct RequestGuard {
         _ call: Call, at segments: [String], forwarding body: [UInt8]?, _ perform: () async throws -> Response
     ) async throws -> Response {
         let handling = call.request.headers[.named(header)]
-        guard handling == nil || handling == "strict" else {
-            throw Problem.malformed("The header Tandem-References must be strict, or absent.")
+        guard let mode = handling == nil ? .standard : modes[handling ?? ""] else {
+            throw Problem.malformed("The header Tandem-References must be force, strict or absent.")
         }
-        return try await $isStrict.withValue(handling != nil) {
+        return try await ChangeMode.$current.withValue(mode) {
+            if segments == clusterBatch, let body, mode != .force { try await checkBatch(body, of: call) }
             guard let request = Self(call, segments) else { return try await perform() }
             let isDeletion = call.request.method == .delete
             // A route reports missing credentials itself.
-            guard isStrict, let user = try? await call.principal() else {
+            guard mode != .force, let user = try? await call.principal() else {
                 var response = try await perform()
                 if isDeletion, response.status.kind == .successful { await request.nameBroken(in: &response) }
                 return response
             }
-            var check = ChangeCheck(call.services, user: user, isStrict: true)
-            if isDeletion {
-                try await check.begin(deleting: [request.name], editing: [])
-                _ = try await check.finish()
-                return try await perform()
-            }
+            var check = ChangeCheck(call.services, user: user)
+            if isDeletion { return try await request.delete(&check, perform) }
             guard let body else { return try await request.edit(&check, perform) }
             try await request.checkInCluster(&check, body: body)
             return try await perform()
         }
+    }
+
+    /// Checks a batch that is forwarded to the cluster, by a dry run. The cluster words its own refusals.
+    private static func checkBatch(_ body: [UInt8], of call: Call) async throws {
+        guard let user = try? await call.principal(),
+            let json = try? JSONParser.parse(body, valueLimit: JSONParser.valueLimit(forBytes: ApplyRequest.byteLimit)),
+            ApplyRequest.schema.problems(of: json).isEmpty
+        else { return }
+        var batch = ApplyRequest(json: json)
+        guard !batch.isForced else { return }
+        batch.isDryRun = true
+        batch.includesDocuments = true
+        let services = call.services
+        let plan: [EntryResult]
+        do {
+            let cluster = services.cluster.client(for: user)
+            plan = ApplyReport(json: try await cluster.applyConfiguration(document: batch.json)).items
+        } catch let error as TandemError where [400, 403, 422].contains(error.status) {
+            return
+        }
+        let check = try await References.prepare(batch, plan: plan, by: user, services)
+        _ = try await services.assuming(plan) { try await check(plan) }
     }
 
     static func changesDocument(_ method: HTTPRequest.Method, at segments: [String], _ services: Services) -> Bool {
@@ -71,6 +90,19 @@ struct RequestGuard {
         kind = segments[0]
         id = segments[1]
         action = segments.dropFirst(2).first
+    }
+
+    private func delete(_ check: inout ChangeCheck, _ perform: () async throws -> Response) async throws -> Response {
+        try await check.begin(deleting: [name], editing: [])
+        if check.isNeeded, ChangeMode.current == .standard,
+            ReferenceGraph(services).source(kind)?.refusesDeletionInUse == true
+        {
+            try await services.requireUnused(kind, id)
+        }
+        let hasUsers = try await !check.finish().isEmpty
+        var response = try await perform()
+        if hasUsers, response.status.kind == .successful { await nameBroken(in: &response) }
+        return response
     }
 
     /// The deletion has succeeded, so a failure here only leaves the headers out.

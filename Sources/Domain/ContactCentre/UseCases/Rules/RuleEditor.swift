@@ -12,6 +12,8 @@ package import Routing
 package struct RuleEditor {
     /// The configuration that changes are checked against. A batch updates it after each entry.
     package var centre: CentreState
+    /// Whether a table may name missing entities and fail its tests. Each evaluation checks what it returns.
+    package var isForced = false
 
     private let context: UseCaseContext
     private let author: ChangeAuthor
@@ -145,6 +147,7 @@ package struct RuleEditor {
             problems = [FieldProblem("", "is larger than \(RuleDocument.byteLimit >> 20) MiB as JSON")]
         } else if let schema {
             let table = try CompiledTable(table: document.json, schema: schema.json)
+            guard !isForced else { return }
             problems = centre.missing(table.references, from: division)
             let tests = runningTests ? table.runTestCases(centre.properties(from: division)) : []
             for (index, test) in tests.enumerated() {

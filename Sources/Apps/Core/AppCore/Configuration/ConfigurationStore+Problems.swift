@@ -1,0 +1,52 @@
+import JSONDocuments
+
+/// The checks of a document against others, and of its types. A fault that is live already does not prevent an edit.
+extension ConfigurationStore {
+    /// Returns the problems that refuse a document, and those with which it is saved all the same.
+    package func review(
+        _ document: Kind, id: String, by user: Principal
+    ) async throws -> (errors: [FieldProblem], warnings: [FieldProblem]) {
+        let problems = try await document.problems(checkedWith: services)
+        let mistakes = try await document.typeProblems(services)
+        guard !problems.isEmpty || !mistakes.isEmpty else { return ([], []) }
+        let row = try await storedDocument(id, in: services.database)
+        let live = row.flatMap { $0.division == document.division ? try? decoded($0) : nil }
+        var errors = try await refusing(problems, of: document, replacing: live, by: user)
+        if !ChangeMode.allowsTypeMistakes {
+            let known = try await live?.typeProblems(services) ?? []
+            errors += mistakes.subtracting(known, by: \.detail)
+        }
+        return (errors, (problems + mistakes).filter { !errors.contains($0) })
+    }
+
+    /// Leaves out the problems of references that are forced, or that the live document has too.
+    private func refusing(
+        _ problems: [FieldProblem], of document: Kind, replacing live: Kind?, by user: Principal
+    ) async throws -> [FieldProblem] {
+        let own = try references(in: document)
+        guard problems.contains(where: { problem in own.contains { $0.isSubject(of: problem) } }) else {
+            return problems
+        }
+        if ChangeMode.allowsBrokenDocuments(by: user) {
+            let impossible = try await services.impossibleReferences(among: own)
+            return problems.filter { problem in
+                !own.contains { $0.isSubject(of: problem) } || impossible.contains { $0.isSubject(of: problem) }
+            }
+        }
+        guard let live else { return problems }
+        func keys(_ problem: FieldProblem, _ references: [Reference]) -> [String] {
+            references.filter { $0.isSubject(of: problem) }.map { "\($0.name) \(problem.detail)" }
+        }
+        let liveReferences = try references(in: live)
+        let known = Set(try await live.problems(checkedWith: services).flatMap { keys($0, liveReferences) })
+        return problems.filter {
+            let found = keys($0, own)
+            return found.isEmpty || !known.isSuperset(of: found)
+        }
+    }
+
+    private func references(in document: Kind) throws -> [Reference] {
+        let json = try document.json()
+        return referenceFields.flatMap { $0.references(in: json) }
+    }
+}
