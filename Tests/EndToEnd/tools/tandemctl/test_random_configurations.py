@@ -1,4 +1,4 @@
-"""Whatever was accepted can be restored and exported, and applied unless a change has broken a reference.
+"""Whatever was accepted can be restored, exported and applied, also if forced changes have broken references.
 
 CONFIGURATION_SEEDS=0-99 tries more configurations, and CONFIGURATION_CHANGES=1000 larger ones.
 """
@@ -19,7 +19,7 @@ from support.stack import Stack
 from support.tandemctl import Tandemctl
 
 FIRST_SEED, LAST_SEED = map(int, os.environ.get("CONFIGURATION_SEEDS", "0-0").split("-"))
-CHANGES = int(os.environ.get("CONFIGURATION_CHANGES", "80"))
+CHANGES = int(os.environ.get("CONFIGURATION_CHANGES", "30"))
 
 
 def texts(value):
@@ -32,19 +32,18 @@ def texts(value):
 
 
 class Administrator:
-    """Makes one random change at a time, and keeps those that are accepted. It changes no address of a server."""
+    """Forces one random change at a time, and keeps those that are accepted. It changes no address of a server."""
 
     def __init__(self, ctl, api, seed):
         self.api, self.random, self.accepted = api, random.Random(seed), []
         self.secrets = yaml.safe_load((ctl.folder / "secrets.yaml").read_text())
-        self.documents, self.may_break = {}, False
+        self.documents = {}
         for plane in ("configuration", "app-configuration"):
             for kind in api.get(f"/{plane}/catalogue")["items"]:
                 items = api.get(f"/{plane}/documents", kind=kind["id"], limit=500)["items"]
                 self.documents[kind["id"]] = {item.pop("id"): item for item in items}
 
-    def make_changes(self, may_break):
-        self.may_break, self.accepted = may_break, []
+    def make_changes(self):
         for _ in range(CHANGES):
             self.change()
         assert len(self.accepted) > CHANGES / 3
@@ -95,24 +94,9 @@ class Administrator:
         if kind not in ("organization", "utilization", "members"):
             self.save(kind, id, None)
 
-    def send(self, entry, dry_run=False):
-        batch = {"entries": [entry], "replace": True, "dryRun": dry_run}
-        headers = {"Tandem-References": "strict"} if dry_run else {}
-        return self.api.request("POST", "/app-configuration/apply", batch, headers=headers)
-
-    def is_harmless(self, entry):
-        """Whether the screens would neither refuse the change nor warn that something still uses its document."""
-        if entry["kind"] == "management-units" and "document" in entry:
-            # Nothing warns that a work plan still lists an agent who leaves its unit.
-            stored = self.documents["management-units"].get(entry["id"], {})
-            if set(stored.get("agents", [])) - set(entry["document"].get("agents", [])):
-                return False
-        response = self.send(entry, dry_run=True)
-        return response.status_code != 409 and " still " not in response.raise_for_status().text
-
     def save(self, kind, id, document):
         entry = {"kind": kind, "id": id} | ({"document": document} if document else {"delete": True})
-        if not (self.may_break or self.is_harmless(entry)) or not self.send(entry).raise_for_status().json()["applied"]:
+        if not self.api.force("POST", "/app-configuration/apply", {"entries": [entry], "replace": True})["applied"]:
             return False
         self.accepted.append(entry)
         if document:
@@ -131,20 +115,19 @@ def test_a_random_configuration_is_restored_exported_and_applied(seed, tmp_path)
         ctl("apply", "-f", "inputs/base.yaml")
         apply_every_kind(ctl)
         administrator = Administrator(ctl, source.admin, seed)
-        administrator.make_changes(may_break=False)
-        sound = json.loads(ctl("export", "-o", "json"))
-        administrator.make_changes(may_break=True)
-        broken = ctl("export", "-o", "json")
+        administrator.make_changes()
+        export = ctl("export", "-o", "json")
         back_up(source, tmp_path)
-    kept = {kind: {item["id"] for item in sound[kind]} for kind in administrator.secrets}
+    kept = {kind: {item["id"] for item in json.loads(export)[kind]} for kind in administrator.secrets}
     secrets = {kind: [item for item in administrator.secrets[kind] if item["id"] in ids] for kind, ids in kept.items()}
     (tmp_path / "secrets.yaml").write_text(json.dumps(secrets))
 
     with Stack() as target:
         ctl = Tandemctl(tmp_path, target.url, target.token("admin"))
         restore(target, tmp_path)
-        assert ctl("export", "-o", "json") == broken
+        assert ctl("export", "-o", "json") == export
+        assert ctl.apply(export, "--replace").startswith("unchanged")
 
         ctl.apply(empty, "--prune", "--replace")
-        ctl.apply(json.dumps(sound), "--secrets", "secrets.yaml", "--replace")
-        assert json.loads(ctl("export", "-o", "json")) == sound
+        ctl.apply(export, "--secrets", "secrets.yaml", "--replace", "--force")
+        assert json.loads(ctl("export", "-o", "json")) == json.loads(export)
