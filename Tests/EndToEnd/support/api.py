@@ -11,6 +11,7 @@ from support.ports import new_client_address
 from support.waiting import TIMEOUT_SECONDS
 
 Json = Any
+FORCE = {"Tandem-References": "force"}
 
 
 class Api:
@@ -66,6 +67,15 @@ class Api:
 
     def delete(self, path: str) -> Json:
         return self.call("DELETE", path)
+
+    def force(self, method: str, path: str, body: Json = None) -> Json:
+        """Makes a change of configuration although it breaks a document."""
+        return self.call(method, path, body, headers=FORCE)
+
+    def discard(self, path: str) -> httpx.Response:
+        """Tries to delete a document after a test, whatever still uses it. Earlier releases do not know force."""
+        response = self.request("DELETE", path)
+        return self.request("DELETE", path, headers=FORCE) if response.status_code == 409 else response
 
     def upload(self, path: str, name: str, content: bytes) -> httpx.Response:
         headers = {"Content-Type": "application/octet-stream"}

@@ -33,7 +33,7 @@ def close_for_a_holiday(centre: Centre) -> datetime:
 
 def clear_hours(centre: Centre) -> None:
     for kind in ("service-lines", "schedules"):
-        centre.admin.request("DELETE", f"/{kind}/{ORGANIZATION}")
+        centre.admin.discard(f"/{kind}/{ORGANIZATION}")
 
 
 def create_first_schedule(page: Page, per_day: int = 200) -> None:

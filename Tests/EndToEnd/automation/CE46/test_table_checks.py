@@ -70,7 +70,7 @@ def test_CE46_check_6_only_existing_queues_are_chosen_and_a_deleted_one_is_repor
     table.publish([["-", queue]], then="queue")
     assert table.evaluate({"amount": 1})["outputs"] == {"queue": queue}
 
-    centre.admin.delete(f"/queues/{queue}")
+    centre.admin.force("DELETE", f"/queues/{queue}")
 
     def evaluate():
         return table.api.request("POST", f"{table.path}/evaluate", {"inputs": {"amount": 1}})

@@ -1,19 +1,20 @@
-"""The check of types in flows, bots, scripts and triggers, and the clients that it must not break."""
+"""The check of types in flows, bots, scripts and triggers."""
 
 import pytest
 import yaml
 from playwright.sync_api import expect
 
 from support.api import pointers
+from support.change_history import undelete
 from support.flow_authors import Author, call, decide, say
 from support.flow_editor_page import FlowEditorPage
 from support.flow_runs import Chatter, level_table, step
 from support.knowledge import intent, slot
+from support.receiver import new_secret
 from support.tandemctl import Tandemctl
 
 ASK = step("ask", "ask", text="Account?", answer="digits", saveAs="account", invalid="done")
 MISTAKE = step("large", "branch", cases=[{"when": "account == 100", "next": "done"}])
-STRICT = {"strictTypes": True}
 
 
 @pytest.fixture
@@ -21,27 +22,42 @@ def author(centre):
     return Author(centre)
 
 
-def test_a_strict_publication_refuses_only_the_mistakes_that_are_not_live(author):
+@pytest.mark.parametrize("body", [{}, {"strictTypes": True}])
+def test_a_publication_refuses_only_the_mistakes_that_are_not_live(author, body):
     path = author.save(ASK, MISTAKE)
-    assert pointers(author.api.request("POST", f"{path}/publish", STRICT)) == ["/steps/1/cases/0/when"]
-    author.api.post(f"{path}/publish", {})
+    assert pointers(author.api.request("POST", f"{path}/publish", body)) == ["/steps/1/cases/0/when"]
+    author.api.post(f"{path}/publish", {"strictTypes": False})
 
     author.save(ASK, say("Thanks"), MISTAKE)
-    assert author.api.post(f"{path}/publish", STRICT)["publishedVersion"] == 2
+    assert author.api.post(f"{path}/publish", body)["publishedVersion"] == 2
     author.save(ASK, say("{{account + 1}}"), MISTAKE)
-    assert pointers(author.api.request("POST", f"{path}/publish", STRICT)) == ["/steps/1/text"]
+    assert pointers(author.api.request("POST", f"{path}/publish", body)) == ["/steps/1/text"]
 
 
-def test_a_flow_with_a_mistake_is_applied_with_a_warning_and_runs(stack, centre, author, tmp_path):
+def test_a_mistake_comes_back_by_a_rollback_only_with_force_but_always_with_its_deleted_flow(centre, author):
+    path = author.save(ASK, MISTAKE)
+    author.api.force("POST", f"{path}/publish", {})
+    author.publish(ASK)
+
+    assert pointers(author.api.request("POST", f"{path}/rollback", {"version": 1})) == ["/steps/1/cases/0/when"]
+    author.api.force("POST", f"{path}/rollback", {"version": 1})
+    author.api.delete(path)
+    undelete(centre.admin, "flows", centre.id("Welcome"))
+
+    assert author.api.get(path)["publishedVersion"] == 3
+
+
+def test_a_flow_with_a_mistake_is_applied_only_with_force_and_then_runs(stack, centre, author, tmp_path):
     flow = {"id": centre.id("Welcome"), **author.document(ASK, MISTAKE, say("Thanks"))}
-    tandemctl = Tandemctl(tmp_path, stack.url, stack.token("admin"))
+    tandemctl, file = Tandemctl(tmp_path, stack.url, stack.token("admin")), yaml.safe_dump({"flows": [flow]})
+    assert "never equals" in tandemctl.apply(file, status=1)
 
-    printed = tandemctl.run("apply", "-f", "-", stdin=yaml.safe_dump({"flows": [flow]}))
+    printed = tandemctl.run("apply", "--force", "-f", "-", stdin=file)
 
-    assert "never equals" in printed.stdout + printed.stderr
-
-    findings = author.api.post("/flow-checks", {"document": author.document(ASK, MISTAKE)})["findings"]
-    assert [(each["code"], each["severity"]) for each in findings] == [("type", "warning")]
+    assert "never equals" in printed.stderr
+    for check, severity in [({}, "error"), ({"id": flow["id"]}, "warning")]:
+        findings = author.api.post("/flow-checks", check | {"document": author.document(ASK, MISTAKE)})["findings"]
+        assert [(each["code"], each["severity"]) for each in findings] == [("type", severity)]
     chat = Chatter(centre, flow["id"], centre.queue())
     chat.answer("100")
     chat.ended("completed")
@@ -86,21 +102,41 @@ def test_the_editor_shows_a_mistake_at_its_field_until_it_is_corrected(centre, a
     editor.publish(1)
 
 
-def test_a_draft_of_a_bot_or_script_with_a_mistake_is_not_published(centre, knowledge):
+@pytest.mark.parametrize("kind", ["bots", "agent-scripts", "triggers"])
+def test_a_new_mistake_is_refused_and_a_live_one_prevents_no_edit(centre, knowledge, receiver, kind):
     paying = intent("pay", "I want to pay", slots=[slot("sum", "How much?", "amount")], reply="{{sum + ' euros'}}")
     blocks = [
         {"type": "field", "name": "age", "label": "Age"},
         {"type": "text", "text": "An adult", "when": "fields.age >= 18"},
     ]
-    script = {"name": "Ages", "division": centre.division, "pages": [{"id": "a", "title": "A", "blocks": blocks}]}
+    named = {"name": "Example", "division": centre.division}
+    target = {"events": ["created"], "url": receiver.url, "secret": new_secret()}
+    document, pointer = {
+        "bots": (knowledge.bot_document([paying]), "/intents/0/reply"),
+        "agent-scripts": (named | {"pages": [{"id": "a", "title": "A", "blocks": blocks}]}, "/pages/0/blocks/1/when"),
+        "triggers": (named | target | {"condition": "item.priority == '5'"}, "/condition"),
+    }[kind]
+    id = centre.id("Example")
+    path, batch = f"/{kind}/{id}", {"entries": [{"kind": kind, "id": id, "document": document}]}
 
-    for kind, document, pointer in [
-        ("bots", knowledge.bot_document([paying]), "/intents/0/reply"),
-        ("agent-scripts", script, "/pages/0/blocks/1/when"),
-    ]:
-        path = f"/{kind}/{centre.create(kind, **document)}"
-        centre.admin.put(f"{path}/draft", document | {"name": "Changed"})
-        assert pointers(centre.admin.request("POST", f"{path}/publish")) == [pointer]
+    assert pointers(centre.admin.request("PUT", path, document)) == [pointer]
+    [entry] = centre.admin.post("/app-configuration/apply", batch)["items"]
+    assert [error["pointer"] for error in entry["errors"]] == [pointer]
+
+    centre.admin.force("PUT", path, document)
+    assert centre.admin.put(path, document | {"name": "Changed"})["name"] == "Changed"
+    centre.admin.delete(path)
+    undelete(centre.admin, kind, id, secrets={"secret": target["secret"]} if kind == "triggers" else {})
+    assert centre.admin.get(path)["name"] == "Changed"
+
+
+def test_a_draft_with_a_new_mistake_is_not_published(centre, knowledge):
+    slots = [slot("sum", "How much?", "amount")]
+    path = f"/bots/{centre.create('bots', **knowledge.bot_document([intent('pay', 'I want to pay', slots=slots)]))}"
+    paying = intent("pay", "I want to pay", slots=slots, reply="{{sum + ' euros'}}")
+    centre.admin.put(f"{path}/draft", knowledge.bot_document([paying]))
+
+    assert pointers(centre.admin.request("POST", f"{path}/publish")) == ["/intents/0/reply"]
 
 
 def test_the_trigger_editor_warns_of_a_mistake(centre, people):

@@ -78,7 +78,7 @@ def test_messages_for_a_deleted_queue_wait_and_raise_an_alert(stack, centre, acc
         return [item["title"] for item in centre.admin.get("/alerts")["items"] if account.id in item.get("link", "")]
 
     account.connect(gone := centre.queue("Gone"))
-    centre.admin.delete(f"/queues/{gone}")
+    centre.admin.force("DELETE", f"/queues/{gone}")
     account.write(customer, "Still here")
     assert gone in until(lambda: account.status()["faults"], "the fault")[0]["reason"]
     stack.advance(minutes=2)

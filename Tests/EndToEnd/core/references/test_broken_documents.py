@@ -4,7 +4,7 @@ from support.api import Api
 from support.decision_tables import Table
 from support.flow_runs import publish_flow, step
 from support.providers.mail import Mail
-from support.references import WITHOUT_EMAIL, Routing, expect_alerts
+from support.references import WITHOUT_EMAIL, Routing, changed, expect_alerts, would_break
 from support.waiting import until
 
 
@@ -35,11 +35,11 @@ def test_an_alert_follows_its_cause_and_ends_with_its_document(centre):
     routing = Routing(centre)
     title = "The flow “Welcome” is broken"
 
-    centre.admin.delete(f"/decision-tables/{routing.table}")
+    centre.admin.force("DELETE", f"/decision-tables/{routing.table}")
     expect_alerts(centre, {title: f"It uses the decision table “{routing.table}”, which does not exist."})
 
     centre.admin.delete(f"/web-deployments/{routing.widget}")
-    centre.admin.delete(f"/queues/{routing.general}")
+    centre.admin.force("DELETE", f"/queues/{routing.general}")
     causes = [f"It uses the queue “{routing.general}”", f"It uses the decision table “{routing.table}”"]
     expect_alerts(centre, {title: " ".join(f"{cause}, which does not exist." for cause in causes)})
 
@@ -53,8 +53,12 @@ def test_a_flow_is_broken_when_its_table_no_longer_retains_the_version_that_it_n
     decide = step("decide", "decisionTable", table=table.id, version=1, inputs={"amount": "1"}, saveAs="result")
     flow = publish_flow(centre, decide | {"noMatch": "done", "failure": "done"}, step("done", "end"))
 
-    for number in range(50):
+    for number in range(49):
         table.publish([["-", f"Tier {number}"]])
+    table.save([["-", "Last"]])
+    assert list(would_break(centre.admin.request("POST", f"{table.path}/publish"))) == ["Welcome"]
+
+    centre.admin.force("POST", f"{table.path}/publish")
 
     [cause] = until(lambda: broken_flows(centre.admin).get(flow), "the flow to be broken")
     assert "version 1" in cause.lower()
@@ -65,7 +69,7 @@ def test_a_mailbox_alerts_before_an_email_arrives_and_its_failure_is_a_plain_sen
     with Mail(centre, "Orders") as mail:
         mail.connect(queue)
 
-        centre.queue(mediaTypes=WITHOUT_EMAIL)
+        centre.admin.force("PUT", f"/queues/{queue}", changed(centre, "queues", queue, mediaTypes=WITHOUT_EMAIL))
 
         cause = "It sends emails to the queue “Support”, which does not accept them."
         expect_alerts(centre, {"The mailbox “Orders” is broken": cause})
@@ -85,8 +89,8 @@ def test_a_deletion_in_the_applications_alerts_only_for_what_is_switched_on(cent
     centre.create("macros", "Close", division=centre.division, actions=[{"type": "reply", "response": response}])
     copilot = centre.create("copilots", "Helper", division=centre.division, queues=[queue], enabled=False)
 
-    centre.admin.delete(f"/standard-responses/{response}")
-    centre.admin.delete(f"/queues/{queue}")
+    centre.admin.force("DELETE", f"/standard-responses/{response}")
+    centre.admin.force("DELETE", f"/queues/{queue}")
 
     until(lambda: copilot in str(centre.admin.get("/broken-documents", kind="copilots")), "the copilot's mark")
     expect_alerts(
@@ -101,7 +105,7 @@ def test_a_broken_campaign_alerts_only_while_it_runs(centre, outbound, smsc):
     queue, contacts = centre.queue(), outbound.contact_list(types={"phone": "phone"})
     smsc.connect(centre.queue("Replies"))
     campaign = outbound.messaging(contacts, smsc, "Sale", queue=queue, alwaysRunning=True).start()
-    centre.admin.delete(f"/queues/{queue}")
+    centre.admin.force("DELETE", f"/queues/{queue}")
     expect_alerts(centre, {"The campaign “Reminders” is broken": f"It uses the queue “{queue}”, which does not exist."})
 
     campaign.stop()

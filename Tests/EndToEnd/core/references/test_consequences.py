@@ -1,12 +1,15 @@
-"""Strict requests are refused if they break something. Others work as they always have, and name what they broke."""
+"""A change that breaks something is refused. A forced one names what it broke."""
 
 import pytest
 
-from support.api import refused
+from support.api import FORCE, pointers, refused
+from support.change_history import entries
+from support.decision_tables import ATTRIBUTES, Table
 from support.flow_runs import new_phone, publish, publish_flow, step
 from support.providers.mail import Mail
 from support.references import WITHOUT_EMAIL, Routing, changed, strictly, would_break
 from support.tandemctl import Tandemctl
+from support.waiting import until
 
 
 def apply(centre, *entries, **options):
@@ -32,10 +35,84 @@ def test_a_strict_deletion_is_refused_on_single_routes_and_in_batches(centre):
     assert apply(centre, *everything).json()["applied"]
 
 
-def test_a_released_route_still_deletes_and_names_what_it_broke(centre):
+def test_a_queue_is_not_deleted_under_its_widget(centre):
+    queue = centre.queue()
+    widget = centre.deployment(queue)
+
+    response = centre.admin.request("DELETE", f"/queues/{queue}")
+
+    assert would_break(response) == {"Shop": ["It uses the queue “Support”."]}
+    assert "Tandem-References: force" in response.json()["detail"]
+    centre.visitor(widget).say("Hello")
+    centre.conversations(queue, 1)
+
+
+@pytest.mark.parametrize("path", ["/configuration/apply", "/app-configuration/apply"])
+def test_a_batch_breaks_something_only_with_force(centre, path):
+    routing = Routing(centre)
+    edit = {"entries": [{"kind": "queues", "id": routing.general, "document": {"mediaTypes": ["voice"]}}]}
+    deletion = {"entries": [{"kind": "queues", "id": routing.gold, "delete": True}]}
+
+    assert list(would_break(centre.admin.request("POST", path, edit))) == ["Shop"]
+    assert list(would_break(centre.admin.request("POST", path, deletion))) == ["Levels"]
+    assert "chat" in centre.admin.get(f"/queues/{routing.general}")["mediaTypes"]
+    assert centre.admin.get(f"/queues/{routing.gold}")["name"] == "Gold"
+
+    assert centre.admin.force("POST", path, edit)["applied"]
+    assert centre.admin.post(path, deletion | {"force": True})["applied"]
+
+
+def test_an_earlier_version_that_would_break_something_is_restored_only_with_force(centre):
+    queue = centre.queue(mediaTypes=["voice"])
+    centre.deployment(centre.queue(mediaTypes=["voice", "chat"]))
+    path = f"/history/{until(lambda: entries(centre.admin, 'queues', queue)[1:], 'the history')[-1]['id']}/restore"
+
+    assert list(would_break(centre.admin.request("POST", path, {"state": "after"}))) == ["Shop"]
+
+    assert centre.admin.force("POST", path, {"state": "after"})["applied"]
+    assert centre.admin.get(f"/queues/{queue}")["mediaTypes"] == ["voice"]
+
+
+def test_a_broken_document_stays_editable_but_gets_no_further_fault(centre):
+    routing = Routing(centre)
+    centre.admin.force("DELETE", f"/queues/{routing.general}")
+    widget, flow = f"/web-deployments/{routing.widget}", f"/flows/{routing.flow}"
+
+    centre.admin.put(widget, centre.admin.get(widget) | {"name": "Store"})
+    centre.admin.put(flow, centre.admin.get(f"{flow}/draft") | {"name": "Hello"})
+    assert centre.admin.post(f"{flow}/publish", {})["publishedVersion"] == 2
+
+    elsewhere = centre.admin.get(widget) | {"topics": [{"id": "help", "label": "Help", "queue": "nowhere"}]}
+    assert pointers(centre.admin.request("PUT", widget, elsewhere)) == ["/topics/0/queue"]
+
+
+def test_force_gives_no_use_of_another_division(centre, other_centre):
+    ada, foreign = centre.user("Ada", ["admin"]).api, other_centre.queue()
+    path = f"/web-deployments/{centre.deployment(centre.queue())}"
+    widget = ada.get(path) | {"topics": [{"id": "help", "label": "Help", "queue": foreign}]}
+    flow = f"/flows/{centre.id('Out')}"
+    ada.put(flow, {"name": "Out", "division": centre.division, "steps": [step("agent", "transfer", queue=foreign)]})
+
+    assert pointers(ada.request("PUT", path, widget, headers=FORCE)) == ["/topics/0/queue"]
+    assert pointers(ada.request("POST", f"{flow}/publish", {}, headers=FORCE)) == ["/steps/0/queue"]
+
+
+def test_a_table_keeps_the_type_of_an_output_with_which_a_flow_computes(centre):
+    table = Table(centre.admin, centre.division)
+    table.publish([["-", "Gold"]])
+    decide = step("decide", "decisionTable", table=table.id, inputs={"amount": "1"}, saveAs="result")
+    say = step("say", "say", text="{{result.tier.trim()}}")
+    publish_flow(centre, decide | {"noMatch": "done", "failure": "done"}, say, step("done", "end"))
+    table.publish_schema([each | {"type": "integer"} if each["name"] == "tier" else each for each in ATTRIBUTES])
+    table.save([["-", "1"]])
+
+    assert list(would_break(centre.admin.request("POST", f"{table.path}/publish"))) == ["Welcome"]
+
+
+def test_a_forced_deletion_names_what_it_broke(centre):
     routing = Routing(centre)
 
-    response = centre.admin.request("DELETE", f"/decision-tables/{routing.table}")
+    response = centre.admin.request("DELETE", f"/decision-tables/{routing.table}", headers=FORCE)
 
     assert response.status_code == 204
     assert (response.headers["Tandem-Broken"], response.headers["Tandem-Broken-Count"]) == (
@@ -43,13 +120,19 @@ def test_a_released_route_still_deletes_and_names_what_it_broke(centre):
         "1",
     )
     assert "Tandem-Broken-Count" not in centre.admin.request("DELETE", f"/queues/{routing.gold}").headers
-    assert "in use by" in refused(centre.admin.request("DELETE", f"/flows/{routing.flow}"), 409, "conflict")["detail"]
+    for headers in ({}, FORCE):
+        response = centre.admin.request("DELETE", f"/flows/{routing.flow}", headers=headers)
+        assert "in use by" in refused(response, 409, "conflict")["detail"]
 
 
-def test_tandemctl_prints_what_a_deletion_broke(stack, centre, tmp_path):
+def test_tandemctl_breaks_something_only_with_force_and_prints_it(stack, centre, tmp_path):
     routing = Routing(centre)
+    tandemctl = Tandemctl(tmp_path, stack.url, stack.token("admin"))
+    only_email = f"queues: [{{id: {routing.gold}, mediaTypes: [email]}}]"
+    assert "would break the chat widget “Shop”" in tandemctl.apply(only_email, status=1)
+    assert "--force" in tandemctl("delete", "queues", routing.gold, status=1)
 
-    result = Tandemctl(tmp_path, stack.url, stack.token("admin")).run("delete", "queues", routing.gold)
+    result = tandemctl.run("delete", "--force", "queues", routing.gold)
 
     assert "the decision table “Levels” still uses it" in result.stderr
     assert centre.admin.request("GET", f"/queues/{routing.gold}").status_code == 404
@@ -94,7 +177,7 @@ def test_a_queue_keeps_the_type_of_work_that_a_mailbox_sends(centre):
         assert "email" in centre.admin.get(f"/queues/{queue}")["mediaTypes"]
 
         # A fault that is there already prevents no other change.
-        centre.admin.put(f"/queues/{queue}", body)
+        centre.admin.force("PUT", f"/queues/{queue}", body)
         assert strictly(centre.admin, "PUT", f"/queues/{queue}", body | {"mediaTypes": ["chat"]}).status_code == 200
 
 
@@ -150,7 +233,7 @@ def test_a_table_keeps_the_outputs_that_a_flow_reads(centre, action):
     whole = centre.admin.get(f"{path}/draft")
     centre.admin.put(path, whole | {"outputs": whole["outputs"][:1], "rows": [{"when": ["-"], "then": [routing.gold]}]})
     if action == "rollback":
-        centre.admin.post(f"{path}/publish", {})
+        centre.admin.force("POST", f"{path}/publish", {})
         centre.admin.post(f"{path}/rollback", {"version": 1})
 
     body = {"version": 2} if action == "rollback" else {}
@@ -208,7 +291,7 @@ def test_an_unknown_value_of_the_header_is_refused(centre):
 
     response = centre.admin.request("DELETE", f"/queues/{queue}", headers={"Tandem-References": "stirct"})
 
-    assert "must be strict" in refused(response, 400)["detail"]
+    assert "must be force, strict or absent" in refused(response, 400)["detail"]
     assert centre.admin.get(f"/queues/{queue}")["name"] == "Support"
 
 

@@ -83,7 +83,7 @@ def test_publishing_a_table_without_an_output_names_the_flow(centre, open_page):
 
 def test_a_broken_flow_is_marked_in_the_list_and_its_page_has_the_cause(centre, open_page):
     routing = Routing(centre)
-    centre.admin.delete(f"/decision-tables/{routing.table}")
+    centre.admin.force("DELETE", f"/decision-tables/{routing.table}")
     cause = f"It uses the decision table “{routing.table}”, which does not exist."
     expect_alerts(centre, {"The flow “Welcome” is broken": cause})
 

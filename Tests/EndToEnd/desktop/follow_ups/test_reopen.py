@@ -64,7 +64,7 @@ def test_a_supervisor_reopens_for_the_last_agent_and_names_a_queue_if_its_own_is
     ann.end()
     refused(other_centre.user("Tom Fox", ["supervisor"]).api.request("POST", f"{ann.path}/reopen"), 404)
     old, spare = centre.queue(), centre.queue("Spare")
-    centre.admin.delete(f"/queues/{old}?drainTo={spare}")
+    centre.admin.force("DELETE", f"/queues/{old}?drainTo={spare}")
     assert pointers(sue.request("POST", f"{ann.path}/reopen")) == ["/queue"]
 
     sue.post(f"{ann.path}/reopen", {"queue": spare})

@@ -2,7 +2,7 @@
 
 import pytest
 
-from support.api import pointers, refused
+from support.api import FORCE, pointers, refused
 from support.channels import ChannelAgent
 from support.erasure import wait_for_erasure
 from support.follow_ups import later, snooze, snoozed_of, standing
@@ -143,8 +143,8 @@ def test_it_outlives_its_queue_and_its_agent(stack, centre, mailbox):
     snooze(ann, minutes=5)
     until_equal(lambda: ann.user.api.get(f"/agents/{ann.user.id}")["inHand"], [])
 
-    assert "snoozed" in refused(centre.admin.request("DELETE", f"/queues/{queue}"), 409)["detail"]
-    centre.admin.delete(f"/queues/{queue}?drainTo={spare}")
+    assert "snoozed" in refused(centre.admin.request("DELETE", f"/queues/{queue}", headers=FORCE), 409)["detail"]
+    centre.admin.force("DELETE", f"/queues/{queue}?drainTo={spare}")
     centre.admin.delete(f"/agents/{ann.user.id}")
     assert standing(centre, ann.conversation) == ("snoozed", None, None)
     stack.advance(minutes=5)

@@ -12,7 +12,7 @@ def test_a_transfer_to_an_absent_or_deleted_colleague_is_marked_in_the_preview(c
     for name, agent in [("To Ben", ben), ("To Cleo", cleo)]:
         actions = [{"type": "reply", "text": "I am passing you on."}, {"type": "transfer", "agent": agent.id}]
         centre.create("macros", name, division=centre.division, actions=actions)
-    centre.admin.delete(f"/agents/{cleo.id}")
+    centre.admin.force("DELETE", f"/agents/{cleo.id}")
     desktop = DesktopPage(people.signed_in(chat.agent, f"/desktop/{chat.id}"))
     expect(desktop.composer).to_be_visible()
     run = desktop.page.get_by_role("button", name="Run", exact=True)

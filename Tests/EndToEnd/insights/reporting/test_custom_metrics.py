@@ -170,7 +170,7 @@ def test_its_users_are_listed_and_survive_its_deletion_until_it_is_restored(day)
     use = day.api.get("/references", kind="custom-metrics", id=id)
     assert ([each["name"] for each in use["usedBy"]], use["hidden"]) == (["Board", "Daily"], 1)
 
-    day.api.delete(f"/custom-metrics/{id}")
+    day.api.force("DELETE", f"/custom-metrics/{id}")
     page = report(day.api, "queues", columns=["offered", column])
     assert (page["columns"][-1]["title"], page["totals"]) == ("Passing (deleted)", {"offered": 7})
     day.api.put(f"/dashboards/{id}", {"name": "Renamed", "widgets": widgets})
@@ -224,7 +224,7 @@ def test_a_widget_names_a_deleted_metric_draws_its_others_and_can_be_mended(day,
     figure = {"id": "a", "title": "Alone", "display": "figure", "query": query | {"columns": [gone]}}
     chart = {"id": "b", "title": "Both", "display": "bar", "query": query | {"columns": [gone, "abandonRate"]}}
     day.api.put(f"/dashboards/{id}", {"name": "Losses", "widgets": [figure, chart]})
-    day.api.delete(f"/custom-metrics/{id}")
+    day.api.force("DELETE", f"/custom-metrics/{id}")
 
     page = people.signed_in(day.sue, f"/reports/dashboards/{id}")
 

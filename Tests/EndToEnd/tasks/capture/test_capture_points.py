@@ -121,7 +121,7 @@ def test_a_task_is_held_if_a_failure_leaves_it_incomplete_or_its_worktype_is_gon
     assert (task["state"], task["errors"][0]["field"]) == ("held", "attributes.level")
 
     crm.fault = None
-    centre.admin.delete(f"/worktypes/{capture.worktype}")
+    centre.admin.force("DELETE", f"/worktypes/{capture.worktype}")
     assert "task type is gone" in capture.resolve("retry", task)["errors"][0]["detail"]
     capture.define_worktype(attributes=attributes)
     assert capture.resolve("retry", task)["state"] == "created"
