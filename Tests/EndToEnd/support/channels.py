@@ -107,9 +107,7 @@ class Provider(contextlib.ExitStack):
     def _disconnect(self):
         """Deletes the account, so that it stops polling."""
         path = f"/{self.kind}/{self.id}"
-        until(
-            lambda: self.centre.admin.request("DELETE", path, headers=FORCE).status_code in (204, 404), "the deletion"
-        )
+        until(lambda: self.centre.admin.discard(path).status_code in (204, 404), "the account's deletion")
 
 
 class StandIn(Provider):
