@@ -16,12 +16,15 @@ from support.waiting import until
 
 
 class Nodes:
-    """Runs while it is entered as a context manager. `data` holds settings of the nodes' `data` section."""
+    """Runs while it is entered as a context manager. `data` holds settings of the nodes' `data` section.
+
+    `zones` has a letter for each node.
+    """
 
     # Earlier releases lack the option for it.
     records_redactions = False
 
-    def __init__(self, count: int, shards: int, test_clock: bool = False, **data: int) -> None:
+    def __init__(self, count: int, shards: int, test_clock: bool = False, zones: str = "", **data: int) -> None:
         self.directory = temporary_folder()
         self.names = [f"n{number}" for number in range(1, count + 1)]
         self.apis: dict[str, Api] = {}
@@ -44,6 +47,8 @@ class Nodes:
                 "shards": {"count": shards},
                 "loops": 1,
             }
+            if zones:
+                settings["zone"] = zones[self.names.index(name)]
             (self.directory / f"{name}.yaml").write_text(json.dumps(settings))
             self.apis[name] = Api(f"http://127.0.0.1:{port}", sign_token(self.directory, "test", ["admin"], ["*"]))
 
