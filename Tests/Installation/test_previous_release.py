@@ -41,14 +41,16 @@ def centre(old_package, reader, workstation, servers):
 
 def test_the_upgrade_keeps_every_write_the_sessions_and_the_edits(centre, reader, servers):
     with writing(servers) as acknowledged:
-        reader.type("apt-get install --yes --reinstall ./tandem_*.deb; tandem-deploy acme tandem_*.deb")
+        reader.type("apt-get install --yes --reinstall ./tandem_*.deb; tandem-deploy acme tandem_*.deb --yes")
 
     stored = sql(primary(servers), "TABLE written").split()
     assert acknowledged and set(acknowledged) - set(stored) == set()
     sql(primary(servers), "DROP TABLE written")
     centre.continue_conversation("After the upgrade")
-    reader.type(f"tandemctl version-floor raise {NEW_FLOOR} --yes")
-    centre.continue_conversation("At the new floor")
+    assert json.loads(reader.type("tandemctl version-floor show -o json"))["floor"] == NEW_FLOOR
+    for server in servers:
+        server.run("systemctl is-active tandem-backup.timer; ls /var/lib/tandem/backups/tandem-*.age")
+    assert "What this upgrade changes" not in reader.type("tandem-deploy acme")
     servers[0].run("grep '# edited' /etc/tandem/apps.yaml; grep 49m /etc/tandem/nginx.conf")
     assert reader.follow("Show the database").count("streaming") == 2
     reader.wait_until_healthy()

@@ -1,5 +1,6 @@
 """Replicates an installation of release 5f47f1c, whose first machine has the only database and files."""
 
+import json
 import os
 import shutil
 
@@ -60,6 +61,15 @@ def point_public_name(workstation, address):
     workstation.run(f"sed -i 's/.* tandem.example.com/{address} tandem.example.com/' /etc/hosts")
 
 
+def test_the_upgrade_gives_three_machines_backups_and_raises_the_floor(centre, reader, servers):
+    output = reader.type("apt-get install --yes --reinstall ./tandem_*.deb; tandem-deploy acme tandem_*.deb --yes")
+    assert "Card numbers are masked" in output and "encrypted with acme/machines/n1/backup.key" in output
+    assert json.loads(reader.type("tandemctl version-floor show -o json"))["floor"] == NEW_FLOOR
+    for server in servers:
+        server.run("systemctl is-active tandem-backup.timer; ls /var/lib/tandem/backups/tandem-*.age")
+    centre.continue_conversation("After the upgrade")
+
+
 def test_a_failed_copy_leaves_the_upgraded_centre_on_its_old_database(centre, reader, servers):
     # An ordinary role cannot create this extension, so the copy fails.
     servers[0].run(f"{OLD_DATABASE} 'CREATE EXTENSION IF NOT EXISTS pageinspect'")
@@ -73,7 +83,6 @@ def test_replication_keeps_the_data_the_sessions_and_the_edits(centre, reader, w
     reader.type("tandem-deploy acme --replicate")
     centre.continue_conversation("At the old address")
     point_public_name(workstation, FLOATING_ADDRESS)
-    reader.type(f"tandemctl version-floor raise {NEW_FLOOR} --yes")
     centre.continue_conversation("At the floating address")
     assert [sql(server, "SELECT count(*) FROM file_chunks") for server in servers] == ["3"] * 3
     servers[2].run("grep '# edited' /etc/tandem/apps.yaml; grep 49m /etc/tandem/nginx.conf")

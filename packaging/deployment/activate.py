@@ -7,7 +7,19 @@ import re
 import signal
 from pathlib import Path
 
-from deployment import database_files, etcd, keepalived, machine_files, nginx, postgres, voice, watch
+from deployment import (
+    backups,
+    database_files,
+    etcd,
+    keepalived,
+    machine_files,
+    nginx,
+    postgres,
+    private_trunks,
+    release,
+    voice,
+    watch,
+)
 from deployment.drain import Drain, DrainLimit
 from deployment.machine import Machine
 from deployment.patroni import Patroni
@@ -35,6 +47,8 @@ def node_service(machine: Machine) -> Service:
 
 def start_node(machine: Machine) -> None:
     machine_files.check_owner(machine)
+    machine_files.check_release(machine)
+    backups.check(machine)
     # The Debian package has done this already; the tarball and `make install` have not.
     create_user("tandem", STATE)
     run("systemctl", "daemon-reload")
@@ -60,7 +74,7 @@ def start_node(machine: Machine) -> None:
         node.wait_until_ready(machine["api"])
 
 
-def start_applications(machine: Machine, limit: DrainLimit) -> None:
+def start_applications(machine: Machine, limit: DrainLimit, private: list[str]) -> None:
     if machine.has_node:
         node_service(machine).wait_until_ready(machine["api"])
     write(ETC / ".founded", "")
@@ -68,16 +82,18 @@ def start_applications(machine: Machine, limit: DrainLimit) -> None:
         etcd.update(machine)
         Patroni(machine).update()
         postgres.prepare(machine)
-    if not machine.has("apps.yaml"):
-        return
     create_folder(STATE / "backups", "tandem")
+    if not machine.has("apps.yaml"):
+        backups.activate(machine)
+        return
     program = PREFIX / "bin/tandem-apps"
     applications = Service("tandem-apps", program, ETC / "apps.yaml", ETC / "authority.pem")
     if machine.carries_calls:
-        voice.activate(machine, applications, limit)
+        voice.activate(machine, applications, limit, private)
     else:
         applications.activate()
         applications.wait_until_ready(machine["apps"])
+        private_trunks.declare(machine, private)
         voice.deactivate()
     if machine.has("nginx.conf"):
         nginx.activate()
@@ -87,8 +103,7 @@ def start_applications(machine: Machine, limit: DrainLimit) -> None:
     if files.get("database") and files.get("directory"):
         print(f"Moving the files of {files['directory']} into the database")
         run(*postgres.AS_TANDEM, program, "--config", ETC / "apps.yaml", "--move-files")
-    takes_backups = machine.has("backup.key") and machine["backups"] != "off"
-    run("systemctl", "enable" if takes_backups else "disable", "--now", "tandem-backup.timer")
+    backups.activate(machine)
     setup = f"{machine['apps']}/api/v1/setup"
     if machine.has_node and "true" in retry(lambda: curl(setup, ETC / "authority.pem", "--fail-with-body"), setup):
         links = re.findall(r"^Create the administrator at .*", applications.log("--since=-24h"), re.MULTILINE)
@@ -107,19 +122,21 @@ def parse_arguments() -> argparse.Namespace:
     commands = parser.add_subparsers(dest="command", required=True)
     node = commands.add_parser("node", help="check FOLDER, copy it to /etc/tandem, and start the node and the database")
     node.add_argument("folder", metavar="FOLDER", type=lambda text: Path(text).absolute())
-    DrainLimit.add_options(
-        commands.add_parser(
-            "apps", help="wait for the cluster and the database, then start or update the other services"
-        )
-    )
+    apps = commands.add_parser("apps", help="wait for the cluster and the database, then start the other services")
+    DrainLimit.add_options(apps)
+    private_trunks.add_option(apps)
     DrainLimit.add_options(commands.add_parser("drain", help="take no new calls, and wait until the others have ended"))
     commands.add_parser("resume", help="take calls again")
     commands.add_parser("switchover", help="make the synchronous standby the primary")
+    commands.add_parser("release", help="print the newest version floor of the installed release")
     return parser.parse_args()
 
 
 def main() -> None:
     arguments = parse_arguments()
+    if arguments.command == "release":
+        print(release.FLOOR)
+        return
     if os.geteuid() != 0:
         raise Failure("Run this as root.")
     # The services' users may be unable to enter the current folder.
@@ -133,7 +150,8 @@ def main() -> None:
     elif not (ETC / "machine.conf").exists():
         raise Failure("This machine is not configured. Run tandem-activate node FOLDER first.")
     elif arguments.command == "apps":
-        start_applications(Machine(ETC), DrainLimit(arguments.drain_minutes, arguments.end_calls))
+        limit = DrainLimit(arguments.drain_minutes, arguments.end_calls)
+        start_applications(Machine(ETC), limit, arguments.private_trunks)
     elif arguments.command == "drain":
         Drain(Machine(ETC), DrainLimit(arguments.drain_minutes, arguments.end_calls)).until_resumed()
     elif arguments.command == "resume":

@@ -19,7 +19,6 @@ BALANCING = re.compile(r"^ *proxy_(?:ssl_|connect_|next_).*\n", re.MULTILINE)
 
 
 def replicate(installation: Installation, floating: str | None, package: Path | None) -> None:
-    installation.inspect()
     if not installation.machines[0]["origin"]:
         with installation.edit() as draft:
             _convert(draft, floating)

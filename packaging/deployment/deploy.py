@@ -3,16 +3,16 @@
 import argparse
 from pathlib import Path
 
-from deployment import conversion, remote, replacement, voice_addition
+from deployment import conversion, private_trunks, remote, replacement, voice_addition
 from deployment.drain import DrainLimit
 from deployment.installation import Installation
 from deployment.machine import Machine
 from deployment.system import Failure, run_program
+from deployment.upgrade import Choices, Upgrade
 
 
-def check(installation: Installation) -> bool:
+def check(installation: Installation, conditions: dict[str, remote.Condition]) -> bool:
     """Refuses an installation that needs another option first. Returns whether it has been started before."""
-    conditions = installation.inspect()
     if not any(condition.has_data for condition in conditions.values()):
         replacement.found_again(installation)
     is_running = any(condition.is_founded and condition.has_data for condition in conditions.values())
@@ -29,8 +29,7 @@ def check(installation: Installation) -> bool:
     return is_running
 
 
-def add_voice(installation: Installation, arguments: argparse.Namespace) -> None:
-    is_running = check(installation)
+def add_voice(installation: Installation, arguments: argparse.Namespace, is_running: bool) -> None:
     with installation.edit() as draft:
         voice_addition.extend(draft, arguments.voice_machines, arguments.public_addresses)
         if is_running and any(machine.runs_proxy for machine in draft.machines):
@@ -41,6 +40,26 @@ def add_voice(installation: Installation, arguments: argparse.Namespace) -> None
     installation.roll_out(arguments.package)
     installation.apply_relay_servers()
     print(f"The installation carries calls. Back up {installation.folder} again: it has new keys.")
+
+
+def deploy(installation: Installation, arguments: argparse.Namespace) -> None:
+    """An upgrade comes before the other tasks, which take their settings from this release."""
+    conditions = installation.inspect()
+    is_resumed = arguments.replicate and bool(installation.machines[0]["origin"])
+    is_running = is_resumed or check(installation, conditions)
+    choices = Choices(arguments.yes, arguments.keep_rollback, arguments.private_trunks)
+    has_data = any(condition.has_data for condition in conditions.values())
+    upgrade = Upgrade(installation, has_data, arguments.package, choices)
+    if not (arguments.replicate or arguments.add_voice):
+        upgrade.run()
+        return
+    is_upgraded = upgrade.is_due and not is_resumed
+    if is_upgraded:
+        upgrade.run()
+    if arguments.add_voice:
+        add_voice(installation, arguments, is_running)
+    else:
+        conversion.replicate(installation, arguments.floating_address, None if is_upgraded else arguments.package)
 
 
 def parse_arguments() -> argparse.Namespace:
@@ -56,6 +75,9 @@ def parse_arguments() -> argparse.Namespace:
         "--drain", metavar="MACHINE", help="only keep new calls away from a machine, and wait for its calls"
     )
     task.add_argument("--resume", metavar="MACHINE", help="only let a drained machine take calls again")
+    parser.add_argument("--yes", action="store_true", help="accept what an upgrade changes, without a question")
+    parser.add_argument("--keep-rollback", action="store_true", help="do not raise the version floor after an upgrade")
+    private_trunks.add_option(parser)
     DrainLimit.add_options(parser)
     for option in ("--voice-machines", "--public-addresses"):
         parser.add_argument(option, metavar="LIST", help="with --add-voice: as for tandemctl init")
@@ -84,15 +106,10 @@ def main() -> None:
         remote.drain(installation.machine(arguments.drain), installation.drain_limit)
     elif arguments.resume is not None:
         remote.resume(installation.machine(arguments.resume))
-    elif arguments.add_voice:
-        add_voice(installation, arguments)
     elif arguments.replace is not None:
         replacement.replace(installation, arguments.replace, arguments.host, arguments.package)
-    elif arguments.replicate:
-        conversion.replicate(installation, arguments.floating_address, arguments.package)
     elif not arguments.switchover:
-        check(installation)
-        installation.roll_out(arguments.package)
+        deploy(installation, arguments)
     elif members := [machine for machine in installation.machines if machine.is_database_member]:
         remote.switch_over(members[0])
     else:

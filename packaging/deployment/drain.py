@@ -5,15 +5,13 @@ import contextlib
 import json
 import select
 import sys
-import tempfile
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
-from pathlib import Path
 from typing import Any, Self
 
 from deployment.machine import Machine
-from deployment.system import ETC, TANDEMCTL, Failure, curl, is_ready, retry, run, write
+from deployment.system import ETC, Failure, admin_token, curl, is_ready, retry, write
 
 # Exists while a deployment, and not the operator, has drained the machine.
 MARKER = ETC / ".drained-to-deploy"
@@ -171,11 +169,7 @@ class Drain:
         retry(send, "the applications")
 
     def _request(self, instance: str, path: str, *options: str) -> str:
-        if not self._token:
-            with tempfile.TemporaryDirectory() as scratch:
-                tokens = Path(scratch, "tokens.json")
-                run(TANDEMCTL, "certs", "tokens", "--dir", ETC, "--days", 1, "--out", tokens)
-                self._token = json.loads(tokens.read_text())["admin"]
+        self._token = self._token or admin_token(ETC)
         url = f"{instance}/api/v1{path}"
         return curl(url, ETC / "authority.pem", "--fail-with-body", *options, token=self._token)
 

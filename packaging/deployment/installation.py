@@ -6,16 +6,16 @@ import functools
 import json
 import os
 import shutil
-import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
-from deployment import remote
+from deployment import placement, remote
+from deployment.api import Api
 from deployment.asterisk import AsteriskCopy
 from deployment.documents import Document
 from deployment.drain import DrainLimit
 from deployment.machine import Machine
-from deployment.system import TANDEMCTL, Failure, run
+from deployment.system import TANDEMCTL, Failure, admin_token, run, token_file
 
 # The start of the ids of the relay servers that `tandemctl init` lists in centre.yaml.
 RELAY_PREFIX = "coturn-"
@@ -25,6 +25,7 @@ class Installation:
     def __init__(self, folder: Path) -> None:
         self.folder = folder
         self.drain_limit = DrainLimit()
+        self.private_trunks: list[str] = []
         if not any(folder.glob("machines/*")):
             raise Failure(f"There is no {folder}/machines. Name a folder that tandemctl init wrote.")
         try:
@@ -53,6 +54,18 @@ class Installation:
                 return machine
         raise Failure(f"There is no machine {name}, only {', '.join(machine.name for machine in self.machines)}.")
 
+    @functools.cached_property
+    def _token(self) -> str:
+        return admin_token(self.folder / "certs")
+
+    def cluster(self, machine: Machine | None = None) -> Api:
+        """The API of a machine's node, by default the first."""
+        machine = machine or self.nodes[0]
+        return Api(machine, machine["api"], self._token)
+
+    def applications(self, machine: Machine) -> Api:
+        return Api(machine, machine["apps"], self._token)
+
     def inspect(self) -> dict[str, remote.Condition]:
         print("== Checking access to the machines")
         return {machine.name: remote.inspect(machine) for machine in self.machines}
@@ -70,6 +83,9 @@ class Installation:
         # Every machine gets the package before any instance migrates the database, which an old one could not open.
         for machine in self.machines:
             self.configure(machine, package)
+        zones = placement.zones_of(self.nodes)
+        if placement.needs_moves_after_founding(zones) and not remote.inspect(self.nodes[0]).is_founded:
+            placement.complete(self.cluster(), zones)
 
         def position(machine: Machine) -> tuple[bool, bool, bool]:
             """The database's members come first, and among them the primary last, so that it moves only once."""
@@ -77,7 +93,7 @@ class Installation:
             return machine["origin"] != machine.name, not is_member, is_member and remote.inspect(machine).is_primary
 
         for machine in sorted(self.machines, key=position):
-            remote.start_applications(machine, self.drain_limit)
+            remote.start_applications(machine, self.drain_limit, self.private_trunks)
 
     def control(self, machines: list[Machine], *arguments: str) -> str:
         """Runs tandemctl against these machines' nodes."""
@@ -101,10 +117,7 @@ class Installation:
             (certs / f"{name}.{suffix}").replace(machine.folder / f"{name}.{suffix}")
 
     def _tandemctl(self, *arguments: str, stdin: str = "") -> str:
-        """Uses a new token, because tokens.json may have expired."""
-        with tempfile.TemporaryDirectory() as scratch:
-            tokens = Path(scratch, "tokens.json")
-            run(TANDEMCTL, "certs", "tokens", "--dir", self.folder / "certs", "--days", 7, "--out", tokens)
+        with token_file(self.folder / "certs") as tokens:
             contexts = f"TANDEM_CONFIG={self.folder}/contexts.yaml"
             return run("env", contexts, TANDEMCTL, *arguments, f"--token-file={tokens}", stdin=stdin)
 

@@ -5,7 +5,7 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
-from deployment import database_files, keepalived, nginx, voice_files
+from deployment import database_files, keepalived, nginx, release, voice_files
 from deployment.machine import Machine, resolve
 from deployment.postgres import AS_TANDEM, POSTPONED
 from deployment.system import ETC, PREFIX, STATE, Failure, run, succeeds, write
@@ -22,6 +22,15 @@ def check_owner(machine: Machine) -> None:
         raise Failure(f"{ETC} belongs to another node, {advice}")
     if installed.databases and not installed.local_database and machine.local_database:
         raise Failure(f"The database is replicated, but this folder is from before that. {ETC} is unchanged.")
+
+
+def check_release(machine: Machine) -> None:
+    """An earlier tandem-deploy would start this release without asking, and without its protections."""
+    if release.of_folder(machine) < release.FLOOR:
+        raise Failure(
+            "This folder is from an earlier release. Install this release's package on your workstation too, and run "
+            f"tandem-deploy with the folder and the package. {ETC} is unchanged, and nothing was restarted."
+        )
 
 
 def check(machine: Machine) -> None:

@@ -4,15 +4,16 @@ import io
 import shlex
 import subprocess
 import tarfile
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from deployment import voice_files
+from deployment import release, voice_files
 from deployment.asterisk import AsteriskCopy
 from deployment.database_files import DATA
 from deployment.drain import DrainLimit
 from deployment.machine import Machine
-from deployment.system import ETC, Failure
+from deployment.system import ETC, STATE, Failure
 
 IN_TEMPORARY_FOLDER = 'folder=$(mktemp -d); trap "rm -rf $folder" EXIT; cd "$folder"'
 APT = "DEBIAN_FRONTEND=noninteractive apt-get -qq -o Dpkg::Use-Pty=0 -o DPkg::Lock::Timeout=300"
@@ -35,6 +36,22 @@ def inspect(machine: Machine) -> Condition:
         if [ -d {postgres} ] && [ ! -e {postgres}/standby.signal ]; then echo is-primary; fi"""
     facts = _as_root(machine, script, output=subprocess.PIPE).split()
     return Condition(b"has-data" in facts, b"is-founded" in facts, b"is-primary" in facts)
+
+
+def installed_release(machine: Machine) -> int:
+    return release.parse(
+        _as_root(machine, "tandem-activate release 2>/dev/null || true", output=subprocess.PIPE).decode()
+    )
+
+
+def read(machine: Machine, file: Path) -> str:
+    """Returns an empty text if the file is missing."""
+    return _as_root(machine, f"[ ! -e {file} ] || cat {file}", output=subprocess.PIPE).decode()
+
+
+def curl(machine: Machine, settings: str) -> str:
+    """Returns curl's output even if a request fails. Other users could read a token in its arguments."""
+    return _as_root(machine, "curl --config - || true", settings.encode(), subprocess.PIPE).decode()
 
 
 def _apt_install(arguments: str) -> str:
@@ -81,10 +98,26 @@ def start_node(machine: Machine) -> None:
     _as_root(machine, "; ".join(steps), archive.getvalue())
 
 
-def start_applications(machine: Machine, limit: DrainLimit) -> None:
+def start_applications(machine: Machine, limit: DrainLimit, private_trunks: Sequence[str] = ()) -> None:
     print(f"== {machine.name}: waiting until it is ready")
     # An older tandem-activate has no options.
-    _as_root(machine, f"tandem-activate apps {limit.options if machine.carries_calls else ''}")
+    options = limit.options if machine.carries_calls else ""
+    if private_trunks:
+        options += f" --private-trunks {shlex.quote(','.join(private_trunks))}"
+    _as_root(machine, f"tandem-activate apps {options}")
+
+
+def require_ready(machine: Machine) -> None:
+    servers = [machine["api"]] * machine.has_node + [machine["apps"]] * machine.has("apps.yaml")
+    check = f"curl -sS --fail --globoff --noproxy '*' --retry 5 --max-time 10 --cacert {ETC}/authority.pem -o /dev/null"
+    _as_root(machine, "; ".join(f"{check} {shlex.quote(server)}/readyz" for server in servers))
+
+
+def take_first_backup(machine: Machine) -> None:
+    script = f"""if ls {STATE}/backups/tandem-*.age >/dev/null 2>&1; then exit; fi
+        echo == {machine.name}: taking its first backup
+        systemctl start tandem-backup || {{ journalctl --unit tandem-backup --output cat --lines 10 >&2; exit 1; }}"""
+    _as_root(machine, script)
 
 
 def drain(machine: Machine, limit: DrainLimit) -> None:

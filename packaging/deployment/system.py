@@ -1,11 +1,14 @@
 """Commands, files and waiting, with errors that an operator can act on."""
 
+import contextlib
+import json
 import os
 import shutil
 import subprocess
 import sys
+import tempfile
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import TypeVar
 
@@ -54,6 +57,20 @@ def is_ready(url: str, authority: Path = ETC / "authority.pem") -> bool:
     except Failure:
         return False
     return True
+
+
+@contextlib.contextmanager
+def token_file(keys: Path) -> Iterator[Path]:
+    """Yields new tokens that the key in this folder has signed, because tokens.json may have expired."""
+    with tempfile.TemporaryDirectory() as scratch:
+        tokens = Path(scratch, "tokens.json")
+        run(TANDEMCTL, "certs", "tokens", "--dir", keys, "--days", 7, "--out", tokens)
+        yield tokens
+
+
+def admin_token(keys: Path) -> str:
+    with token_file(keys) as tokens:
+        return str(json.loads(tokens.read_text())["admin"])
 
 
 def retry(action: Callable[[], Result], goal: str, seconds: int = READY_SECONDS) -> Result:

@@ -5,7 +5,7 @@ import shutil
 import socket
 from pathlib import Path
 
-from deployment import keepalived
+from deployment import keepalived, private_trunks
 from deployment.drain import Drain, DrainLimit
 from deployment.machine import Machine
 from deployment.postgres import AS_TANDEM
@@ -53,7 +53,7 @@ class Asterisk(Service):
 KAMAILIO = Kamailio()
 
 
-def activate(machine: Machine, applications: Service, limit: DrainLimit) -> None:
+def activate(machine: Machine, applications: Service, limit: DrainLimit, private: list[str]) -> None:
     """Also starts or updates the applications, because they write the others' configuration and drain the machine."""
     asterisk = Asterisk()
     services = [RTPENGINE, asterisk, *[KAMAILIO] * machine.runs_proxy, *[COTURN] * machine.has_node]
@@ -67,6 +67,7 @@ def activate(machine: Machine, applications: Service, limit: DrainLimit) -> None
             service.restart()
         applications.activate()
         applications.wait_until_ready(machine["apps"])
+        private_trunks.declare(machine, private)
 
         outdated = [service for service in services if not service.is_current()]
         # A browser can use any machine's coturn, so draining this one would not protect it.

@@ -22,7 +22,7 @@ def require_floor(installation: Installation) -> None:
     if floor < LEAST_FLOOR:
         raise Failure(
             f"Calls on several machines need version floor {LEAST_FLOOR}, but the cluster has {floor}. Nothing was "
-            f"changed. Deploy this release, run tandemctl version-floor raise {LEAST_FLOOR}, and try again."
+            "changed. Deploy this release without --keep-rollback."
         )
 
 

@@ -1,18 +1,9 @@
 """How tandem-deploy edits an operator's files. Tests/Installation runs it on machines."""
 
-import importlib
 import random
 
 import pytest
 import yaml
-
-from support.processes import ROOT
-
-
-@pytest.fixture
-def load(monkeypatch):
-    monkeypatch.syspath_prepend(ROOT / "packaging")
-    return lambda name: importlib.import_module(f"deployment.{name}")
 
 
 def test_replacing_a_key_keeps_the_other_keys_and_their_comments(load, tmp_path):

@@ -1,29 +1,15 @@
 """`tandemctl init --voice`, and how tandem-deploy adds voice to a folder. Tests/Installation runs both on machines."""
 
-import importlib
 import subprocess
 
 import pytest
 import yaml
 
-from support.processes import ROOT, WEB, program
+from support.processes import WEB, program
 
 THREE = "--machines 192.0.2.1,192.0.2.2,three.example.com"
 FLOATING = f"{THREE} --floating-address 192.0.2.10"
 PUBLIC = "n1=203.0.113.1,192.0.2.2=203.0.113.2,three.example.com=203.0.113.3,192.0.2.10=203.0.113.10"
-
-
-@pytest.fixture
-def load(monkeypatch):
-    monkeypatch.syspath_prepend(ROOT / "packaging")
-
-    def load(name):
-        module = importlib.import_module(f"deployment.{name}")
-        if hasattr(module, "TANDEMCTL"):
-            monkeypatch.setattr(module, "TANDEMCTL", program("tandemctl"))
-        return module
-
-    return load
 
 
 @pytest.fixture
