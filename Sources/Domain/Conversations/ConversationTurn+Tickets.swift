@@ -32,7 +32,8 @@ extension ConversationTurn {
         guard let work = state.work else { return }
         let destination = state.pending?.destination
         let isFirst = state.ticketNumber == 0
-        let isForColleague = state.pending?.kind == .transfer && work.routing.targets.direct != nil
+        // Only a transfer to a queue has a leaver. Otherwise the owner has chosen a colleague, or was lost.
+        let isForColleague = state.pending?.kind == .transfer && destination?.leaver == nil
         log(.ticketIssued(state.lastTicket + 1, destination?.queue ?? work.queue))
         var routing = work.routing
         // A ticket that is passed on after closing time, or because of it, must not overflow for the same closing

@@ -102,7 +102,7 @@ extension ReferencePlayer {
             leave(other, place)
         }
         (items[item].preferred, items[item].direct) = ([], nil)
-        enter(item, items[item].queue)
+        enter(item, items[item].queue, isPassedOn: true)
     }
 
     private mutating func handOver(_ agent: Int, _ work: Int) {

@@ -292,8 +292,11 @@ public struct SimulationRun {
                     operating.auditJudge
                 ]
             let unbalanced = cluster.settings.origin == .newest ? left.unbalancedQueue : nil
+            guard let tally = try? AnswerTally(of: cluster) else {
+                return state.report("figures: a committed record cannot be decoded")
+            }
             state.report(
-                left.differingFigures ?? unbalanced ?? left.underWay
+                left.differingFigures(tally) ?? unbalanced ?? left.underWay
                     ?? ArchiveChecker.firstViolation(
                         in: cluster, by: judges + useCases.judges, within: settings.timeout))
         }

@@ -208,16 +208,16 @@ final class ClusterSnapshot {
     }
 
     /// Describes a difference between the queues' and the agents' counts of the same interactions, once all have ended.
-    var differingFigures: String? {
+    func differingFigures(_ tally: AnswerTally) -> String? {
         let counted = queues.flatMap { $0.figures.halfHours.all.flatMap(\.figures.media.values) }
         let taken = agents.flatMap { $0.figures.halfHours.all.flatMap(\.figures.queues.counts.values) }
         let (ofQueues, ofAgents) = (counted.reduce(ContactCounts(), +), taken.reduce(ContactCounts(), +))
         let figures: [(String, KeyPath<ContactCounts, UInt64>)] = [
             ("handled", \.handled), ("unanswered", \.unanswered), ("declined", \.declined),
         ]
-        // An agent also counts work that it left without a reply, or took over from a colleague.
-        guard ofQueues.answered <= ofAgents.answered else {
-            return "figures: queues count \(ofQueues.answered) answered, agents only \(ofAgents.answered)"
+        guard ofQueues.answered + tally.ofAgentsOnly == ofAgents.answered else {
+            return "figures: queues count \(ofQueues.answered) answered, agents \(ofAgents.answered), of which "
+                + "\(tally.ofAgentsOnly) were left without a reply or taken over from a colleague"
         }
         return figures.first { ofQueues[keyPath: $0.1] != ofAgents[keyPath: $0.1] }.map { name, path in
             "figures: queues count \(ofQueues[keyPath: path]) \(name), agents \(ofAgents[keyPath: path])"

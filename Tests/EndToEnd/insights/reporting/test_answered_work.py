@@ -103,3 +103,19 @@ def test_a_message_that_the_centre_starts_is_no_conversation_until_the_customer_
 
         mail.send(ZOE, "Tell me more", answering=mail.expect(1)[0])
         wait_for_totals(sue, "channels", messagesReceived=1, conversations=1)
+
+
+@pytest.mark.parametrize("has_replied", [False, True])
+def test_a_chat_whose_agent_is_lost_enters_its_queue_once(centre, sue, has_replied):
+    chat = centre.chat()
+    if has_replied:
+        chat.agent.api.post(f"{chat.path}/messages", {"text": "One moment"})
+    centre.admin.delete(f"/users/{chat.agent.id}")
+    ben = working_agent(centre, "Ben", chat.queue)
+    centre.accept(ben)
+    ben.api.post(f"{chat.path}/messages", {"text": "How can I help?"})
+    finish(centre, ben, chat.id)
+
+    wait_for_totals(sue, "agents", accepted=2)
+    expect_figures(sue, offered=1, answered=1, leftQueue=1, transfers=1)
+    wait_for_totals(sue, "queues", notReplied=0)

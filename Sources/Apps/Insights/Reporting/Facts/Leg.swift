@@ -23,7 +23,8 @@ struct Leg: Fact {
     var updated: Date
     var media = ""
     var channel = ""
-    /// `owner`, `consult`, `conference`, `outbound`, `followUp`, `transfer` to a colleague, or `pulled` from a workbin.
+    /// `owner`, `consult`, `conference`, `outbound`, `followUp`, `pulled` from a workbin, or `transfer` to a colleague,
+    /// which includes the return after a lost agent.
     var role = "owner"
     /// Whether it counts as offered to its agent: an owner's entry, a transfer, or a consult that was handed the
     /// customer. It counts for the queue only if it also has `offered`.

@@ -81,7 +81,7 @@ struct Timeline {
         } else if leg.part == 0, leg.role == "followUp" {
             add(leg.began, "queued", "Returned to \(queue)")
         } else if leg.part == 0, leg.role == "transfer" {
-            add(leg.began, "queued", "Passed to a colleague")
+            add(leg.began, "queued", "Waited for a colleague in \(queue)")
         } else if leg.part == 0 {
             add(leg.began, "queued", leg.role == "owner" ? "Entered \(queue)" : "\(leg.role.capitalized) in \(queue)")
         }
