@@ -6,7 +6,7 @@ extension JourneyAnalysis {
     package static let storedData: [DataKind] = [
         DataKind(
             "journey-analysis", "Journey analysis events", "The events from which journeys and funnels are calculated.",
-            period: .init(JourneyData.standardDays, released: JourneyData.standardDays, minimum: 7)
+            period: .init(JourneyData.standardDays, minimum: 7)
         ).expiring(oldEvents, with: ["journey_conversations"]),
         .customers.tables("journey_customers", bound: "Until the customer is erased"),
         .configured("journey_results"),

@@ -9,6 +9,7 @@ from support.channels import ChannelAgent
 from support.cobrowse import share
 from support.engagement import event, view
 from support.journeys import CALLBACKS, QUEUE, Journey, chain, node, recorded
+from support.mail_replies import orders_mailbox, serve
 from support.notifications import signing_mailbox
 from support.outbound import account_of
 from support.providers.bluesky import Bluesky
@@ -17,6 +18,8 @@ from support.providers.telegram import Telegram
 from support.providers.twilio import Twilio
 from support.report_work import arrive, finish, working_agent, wrap_up
 from support.waiting import until, until_equal
+
+mailbox = orders_mailbox()
 
 
 @pytest.mark.parametrize("kind", [Mail, Twilio, Telegram, Bluesky])
@@ -48,6 +51,21 @@ def test_transfers_wrap_up_codes_abandons_and_callbacks_name_their_queues_and_ag
     assert recorded(centre, "transferEvent", 1, "queue agent target toQueue") == [(first, ann.id, "queue", second)]
     assert recorded(centre, "wrapUpEvent", 1, "code queue agent") == [(code, first, ann.id)]
     assert recorded(centre, "acdEndEvent", 2, "queue outcome") == [(first, "answered"), (second, "abandoned")]
+
+
+@pytest.mark.parametrize(("action", "outcome"), [("forward", "notReplied"), ("reply", "answered")])
+def test_only_a_reply_answers_an_accepted_mail(centre, mailbox, action, outcome):
+    agent = serve(mailbox)
+    assert recorded(centre, "acdEndEvent", 1, "outcome") == [("notReplied",)]
+    agent.reply(
+        "It ships today.", mail={"action": action} | ({"to": ["depot@x.example"]} if action == "forward" else {})
+    )
+    agent.end()
+
+    recorded(centre, "customerEndEvent")
+    assert recorded(centre, "acdEndEvent", 1, "outcome") == [(outcome,)]
+    steps = chain(QUEUE, node("acdEndEvent", outcome=outcome), "userStartEvent")
+    until_equal(Journey(centre, steps).counts, [1, 1, 1])
 
 
 def test_a_task_in_a_workbin_is_followed_to_its_end(centre, work):

@@ -6,7 +6,7 @@ import JourneyEvents
 struct ConversationProgress: Codable, Sendable {
     enum Change: String, CaseIterable {
         case identified, leased, leaseReleased, waiting, dialing, connected, transferred, wrappedUp, ended, reopened
-        case unlinked, snoozed, callbackAgreed, notReached, consulting
+        case unlinked, snoozed, callbackAgreed, notReached, consulting, messagePosted
     }
 
     /// A flow, a wait in a queue, or an agent's part.
@@ -19,6 +19,7 @@ struct ConversationProgress: Codable, Sendable {
 
     /// The most segments whose queue and agent are retained for their wrap-up codes.
     private static let segmentLimit = 20
+    private static let writtenMedia: Set<String?> = ["chat", "message", "email", "social"]
 
     let id: String
     var division: String
@@ -31,6 +32,13 @@ struct ConversationProgress: Codable, Sendable {
     var hasDialled: Bool?
     /// The `segment`, `queue` and `agent` of the latest parts.
     var segments: [[String: String]]?
+    /// A conversation without messages is written in another system, so its replies are unknown.
+    var hasMessages: Bool?
+    /// The ends of the waits for written work that an agent has accepted since the last reply.
+    var unreplied: [AnalysisEvent]?
+
+    /// Whether a message can change anything.
+    var awaitsMessage: Bool { hasMessages != true || unreplied != nil }
 
     mutating func apply(_ change: Change, _ data: JSONValue, at time: Date) -> [AnalysisEvent] {
         let opening = change == .leased || change == .waiting ? open(data, at: time) : []
@@ -55,8 +63,9 @@ struct ConversationProgress: Codable, Sendable {
             let result = data["outcome"]?.text ?? "failed"
             return [event(.outboundResultEvent, place.merging(["result": result]) { $1 }, at: time)]
         case .connected:
-            return finish(stage?.end == .acdEndEvent ? "answered" : "transferred", at: time)
-                + [begin(.userStartEvent, until: .userEndEvent, place, at: time)]
+            let end = stage?.end == .acdEndEvent ? accept(data, at: time) : finish("transferred", at: time)
+            return end + [begin(.userStartEvent, until: .userEndEvent, place, at: time)]
+        case .messagePosted: return notePosted(data)
         case .consulting: return [event(.consultEvent, place, at: time)]
         case .transferred: return transfer(data, at: time)
         case .snoozed: return finish("snoozed", at: time)
@@ -66,6 +75,7 @@ struct ConversationProgress: Codable, Sendable {
             return [event(.wrapUpEvent, part.merging(data.texts("code")) { $1 }, at: time)]
         case .ended:
             isOpen = false
+            unreplied = nil
             var properties = data.texts("endReason")
             properties["seconds"] = openedAt.map { Self.seconds(from: $0, to: time) }
             return finish(data["endReason"]?.text, at: time) + [event(.customerEndEvent, properties, at: time)]
@@ -92,6 +102,28 @@ struct ConversationProgress: Codable, Sendable {
             + (context["mediaType"] == "callback" ? [event(.callbackRequestEvent, data.texts("queue"), at: time)] : [])
     }
 
+    /// Ends the wait in a queue. Written work gets a key, so that its first reply can change the outcome.
+    private mutating func accept(_ data: JSONValue, at time: Date) -> [AnalysisEvent] {
+        guard Self.writtenMedia.contains(context["mediaType"]), let segment = data["segment"]?.text else {
+            return finish("answered", at: time)
+        }
+        let key = "accepted \(id) \(segment) \(time.timeIntervalSince1970)"
+        let events = finish(hasMessages == true ? "notReplied" : "answered", at: time, key: key)
+        unreplied = (unreplied ?? []).suffix(Self.segmentLimit - 1) + events
+        return events
+    }
+
+    /// Returns the ends of waits whose outcome the message changes.
+    private mutating func notePosted(_ data: JSONValue) -> [AnalysisEvent] {
+        let isReply = data["agent"] != nil && data["forward"]?.flag != true
+        guard isReply || hasMessages != true else { return [] }
+        hasMessages = true
+        var events = unreplied ?? []
+        for index in events.indices { events[index].properties["outcome"] = isReply ? "answered" : "notReplied" }
+        if isReply { unreplied = nil }
+        return events
+    }
+
     private mutating func outboundStart(_ properties: [String: String], at time: Date) -> AnalysisEvent {
         let key = hasDialled == true ? nil : AnalysisEvent.key(ofOutboundStartIn: id)
         hasDialled = true
@@ -99,6 +131,7 @@ struct ConversationProgress: Codable, Sendable {
     }
 
     private mutating func transfer(_ data: JSONValue, at time: Date) -> [AnalysisEvent] {
+        if data["queue"] != nil { unreplied = nil }
         var properties = stage?.properties ?? [:]
         properties["toQueue"] = data["queue"]?.text
         properties["toAgent"] = data["agent"]?.text
@@ -114,13 +147,13 @@ struct ConversationProgress: Codable, Sendable {
         return event(start, properties, at: time, key: lease.map { AnalysisEvent.key(of: start, lease: $0, in: id) })
     }
 
-    private mutating func finish(_ outcome: String?, at time: Date) -> [AnalysisEvent] {
+    private mutating func finish(_ outcome: String?, at time: Date, key: String? = nil) -> [AnalysisEvent] {
         guard let ended = stage else { return [] }
         stage = nil
         var properties = ended.properties
         properties["outcome"] = outcome
         properties["seconds"] = Self.seconds(from: ended.since, to: time)
-        let key = ended.lease.map { AnalysisEvent.key(of: ended.end, lease: $0, in: id) }
+        let key = key ?? ended.lease.map { AnalysisEvent.key(of: ended.end, lease: $0, in: id) }
         return [event(ended.end, properties, at: time, key: key)]
     }
 

@@ -7,6 +7,8 @@ import TandemSDK
 
 /// Fills the event store from the cluster's feed, and follows links to customers and merges.
 struct JourneyConsumer: FeedConsumer {
+    private typealias Step = (id: String, change: ConversationProgress.Change, event: TandemEvent)
+
     private static let taskEvents: [String: AnalysisEvent.Kind] = [
         "workitem.created": .taskStartEvent, "workitem.statusChanged": .taskStatusEvent,
         "workitem.completed": .taskEndEvent, "workitem.cancelled": .taskEndEvent, "workitem.expired": .taskEndEvent,
@@ -20,7 +22,7 @@ struct JourneyConsumer: FeedConsumer {
     let services: Services
 
     func apply(_ feed: [TandemEvent], in transaction: Transaction) async throws {
-        var changes: [(id: String, change: ConversationProgress.Change, event: TandemEvent)] = []
+        var changes: [Step] = []
         var primaries: [String: String] = [:]
         var updates: [TandemEvent] = []
         var events: [AnalysisEvent] = []
@@ -41,26 +43,40 @@ struct JourneyConsumer: FeedConsumer {
             }
         }
         if !changes.isEmpty || !primaries.isEmpty {
-            try await JourneyEventStore.lock(exclusively: true, in: transaction)
-            var conversations = try await JourneyEventStore.conversations(changes.map(\.id), in: transaction)
-            let customers = conversations.compactMapValues(\.customer)
-            for (id, change, event) in changes {
-                var progress = conversations[id] ?? ConversationProgress(id: id, division: "")
-                progress.division = event.division ?? ""
-                events += progress.apply(change, event.payload, at: event.time)
-                conversations[id] = progress
-            }
-            try await JourneyEventStore.link(
-                Array(conversations.values), primaries: primaries, replacing: true,
-                movesEvents: !primaries.isEmpty || conversations.compactMapValues(\.customer) != customers,
-                in: transaction)
-            try await JourneyEventStore.insert(events, onRepeat: .supersede, in: transaction)
+            try await advance(changes, primaries: primaries, adding: events, in: transaction)
         } else {
             try await JourneyEventStore.record(events, in: transaction)
         }
         try await JourneyEventStore.record(contactUpdates(updates, in: transaction), in: transaction)
         // The erasure's own consumer may be ahead of this one.
         if !erased.isEmpty { try await JourneyData().erase(customers: erased, in: transaction) }
+    }
+
+    /// Stores the progress of conversations and the merges, with their events and the given ones.
+    private func advance(
+        _ steps: [Step], primaries: [String: String], adding others: [AnalysisEvent], in transaction: Transaction
+    ) async throws {
+        try await JourneyEventStore.lock(exclusively: true, in: transaction)
+        let stored = try await JourneyEventStore.conversations(steps.map(\.id), in: transaction)
+        var changed: [String: ConversationProgress] = [:]
+        var events = others
+        var corrections: [AnalysisEvent] = []
+        for (id, change, event) in steps {
+            var progress = changed[id] ?? stored[id] ?? ConversationProgress(id: id, division: "")
+            guard change != .messagePosted || progress.awaitsMessage else { continue }
+            progress.division = event.division ?? ""
+            let caused = progress.apply(change, event.payload, at: event.time)
+            if change == .messagePosted { corrections += caused } else { events += caused }
+            changed[id] = progress
+        }
+        if !changed.isEmpty || !primaries.isEmpty {
+            try await JourneyEventStore.link(
+                Array(changed.values), primaries: primaries, replacing: true,
+                movesEvents: !primaries.isEmpty || changed.contains { $1.customer != stored[$0]?.customer },
+                in: transaction)
+        }
+        try await JourneyEventStore.insert(events, onRepeat: .supersede, in: transaction)
+        try await JourneyEventStore.insert(corrections, onRepeat: .addProperties, in: transaction)
     }
 
     /// Missed events cannot be reconstructed, so results report the gap.
