@@ -19,6 +19,15 @@ struct ConnectionSettingTests {
             ServerAddress.all(in: "host=a,b connect_timeout=9").map { $0.settings["connect_timeout"] } == ["9", "9"])
     }
 
+    @Test(arguments: [
+        ("postgresql://db.example.com/tandem", "verify-full"), ("host=127.0.0.1,db2", "verify-full"),
+        ("host=localhost hostaddr=10.0.0.7", "verify-full"), ("host=127.0.0.1.example.com", "verify-full"),
+        ("host=a,b sslmode=require", "require"), ("host=/run/postgresql", nil), ("host=localhost,::1,127.0.0.2", nil),
+    ])
+    func `a server on another machine is verified unless the string names a mode`(url: String, mode: String?) {
+        #expect(ServerAddress.all(in: url).allSatisfy { $0.settings["sslmode"] == mode })
+    }
+
     @Test(arguments: ["", "tandem", "host=a,b port=1,2,3", "host=a,b colour=red", "postgresql://[::1"])
     func `a string that cannot be split goes to libpq unchanged`(url: String) {
         #expect(ServerAddress.all(in: url).map { $0.settings["dbname"] } == [url])

@@ -14,12 +14,14 @@ package struct ServerAddress: Equatable, Sendable {
     ]
     private static let connectTimeoutAmongSeveral = "3"
     private static let longConnectTimeout = 10
+    private static let systemAuthorities = "/etc/ssl/certs/ca-certificates.crt"
 
     package let settings: [String: String]
 
     /// Returns at least one address. A string that cannot be split stays whole, so that libpq reports its mistake.
     package static func all(in url: String) -> [ServerAddress] {
         let given = parse(url) ?? [:]
+        let defaults = defaults.merging(encryption(for: given)) { $1 }
         var values = given.filter { lists.contains($0.key) }.mapValues { $0.components(separatedBy: ",") }
         if values["port"]?.count == 1 { values["port"] = nil }
         guard let count = (values["host"] ?? values["hostaddr"])?.count, count > 1,
@@ -48,6 +50,17 @@ package struct ServerAddress: Equatable, Sendable {
         let values = ordered.map { strdup($0.value) }
         defer { for text in names + values { free(text) } }
         return PQconnectdbParams(names.map { UnsafePointer($0) } + [nil], values.map { UnsafePointer($0) } + [nil], 1)
+    }
+
+    /// Returns the defaults that verify a server on another machine. libpq's own accept anyone, also without TLS.
+    private static func encryption(for given: [String: String]) -> [String: String] {
+        let environment = ProcessInfo.processInfo.environment
+        let hosts = given["hostaddr"] ?? given["host"] ?? environment["PGHOST"] ?? ""
+        let isLocal = hosts.split(separator: ",").allSatisfy {
+            $0.wholeMatch(of: #/[/@].*|localhost|::1|127\.[0-9.]+/#) != nil
+        }
+        guard !isLocal, given["sslmode"] ?? environment["PGSSLMODE"] == nil else { return [:] }
+        return ["sslmode": "verify-full", "sslrootcert": environment["PGSSLROOTCERT"] ?? systemAuthorities]
     }
 
     private static func parse(_ url: String) -> [String: String]? {

@@ -148,3 +148,17 @@ def test_rows_can_be_deleted_from_tables_that_are_published(stack, postgres):
         tables = postgres.execute(connect, "SELECT tablename FROM pg_publication_tables").split()
         assert "journey_events" in tables
         postgres.execute(connect, *(f"DELETE FROM {table} WHERE false" for table in tables))
+
+
+def test_a_database_that_is_not_named_as_local_needs_tls_unless_its_url_says_otherwise(stack, postgres):
+    # Linux takes 0.0.0.0 for the machine itself.
+    url = ordinary_role(postgres, "remote").replace("127.0.0.1", "0.0.0.0")
+    apps = instance(stack, url)
+    apps.launch()
+    try:
+        until(lambda: "server does not support SSL, but SSL was required" in apps.log.read_text(), "the refusal")
+    finally:
+        apps.kill()
+
+    with instance(stack, f"{url}?sslmode=disable") as plain:
+        assert Api(plain.url, stack.token("admin")).get("/webhooks")["items"] == []
