@@ -134,6 +134,11 @@ private let root = URL(filePath: #filePath).appending(path: "../../../..").stand
         ("tls", "tls: {authority: a, certificate: c}", "tls.key: is missing"),
         ("tls", "tls: {authority: a, certificate: c, key: ''}", "tls.key: is empty"),
         ("tokens", "tokens: {developmentKey: k}", "tokens.jwks: is missing"),
+        ("tokens", "tokens: {issuer: 'https://a', audience: t, claims: {roles: groups}}", "tokens.roles: is missing"),
+        (
+            "tokens", "tokens: {issuer: 'https://a', audience: t, claims: {divisions: memberOf}}",
+            "tokens.divisions: is missing"
+        ),
         ("shards", "shards: {count: 48}", "shards.count: is 48; expected a power of two"),
         ("shards", "shards: {count: 2048}", "shards.count: is 2048"),
         ("shards", "shards: {count: 0}", "shards.count: is 0"),

@@ -94,7 +94,18 @@ extension NodeConfiguration {
         }
         mapping.roles = section.optionalTextsByName("roles")
         mapping.divisions = section.optionalTextsByName("divisions")
+        for (name, claims) in [("roles", mapping.roleClaims), ("divisions", mapping.divisionClaims)] {
+            guard section.field(name) == nil, let claim = claims.first(where: isCompanyWide) else { continue }
+            section.problem(
+                name,
+                "is missing; list the values of \(claim) that grant each, because that claim is not Tandem's alone")
+        }
         return mapping
+    }
+
+    /// Whether others name the claim's values, so that a group such as `admin` need not mean Tandem's role.
+    private static func isCompanyWide(_ claim: String) -> Bool {
+        ["group", "groups", "memberof", "realm_access.roles"].contains { claim.lowercased().hasSuffix($0) }
     }
 
     private static func keyLocation(_ section: ConfigurationSection, issuer: String) -> KeyLocation? {

@@ -185,3 +185,15 @@ def test_tokens_work_at_the_address_of_the_applications(stack, node, caller):
             assert_invalid(Api(apps.url, "nonsense"), "malformed", path)
             assert_forbidden(caller(url=apps.url, roles="reporting"), "roles", path)
             assert_forbidden(caller(url=apps.url, roles=None), "roles", path)
+
+
+@pytest.mark.parametrize("claim", ["groups", "cognito:groups", "realm_access.roles"])
+def test_a_company_wide_claim_grants_no_role_by_its_name_alone(claim):
+    provider = {"issuer": ISSUER, "audience": "tandem", "claims": {"roles": claim}}
+    with OperatedNodes() as node:
+        node.configure(tokens={"providers": [provider]})
+        status, output = node.check()
+        assert status == 2 and f"tokens.providers[0].roles: is missing; list the values of {claim}" in output
+
+        node.configure(tokens={"providers": [provider | {"roles": {"admin": "tandem-admins"}}]})
+        assert node.check()[0] == 0
