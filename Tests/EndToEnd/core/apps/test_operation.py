@@ -107,3 +107,20 @@ def test_behind_a_trusted_proxy_each_client_has_its_own_limit(stack, centre):
 
         assert statuses[:30] == [201] * 30 and 429 in statuses
         assert start_session("192.0.2.2").status_code == 201
+
+
+def test_the_session_cookie_is_secure_if_a_trusted_proxy_has_provided_tls(stack, centre):
+    proxy, login = Api(stack.url), {"username": centre.user("Sue", ["supervisor"]).username, "password": PASSWORD}
+    with Instance(stack, trustedProxies=[proxy.address]) as apps:
+
+        def is_secure(client, scheme):
+            headers = {"Origin": f"{scheme}://127.0.0.1:{apps.port}", "X-Forwarded-Proto": scheme}
+            response = client.http.post(f"{apps.url}/api/v1/session", json=login, headers=headers)
+            return "Secure" in response.raise_for_status().headers.get_list("Set-Cookie")[0]
+
+        stranger = Api(stack.url)
+        assert [is_secure(proxy, "https"), is_secure(proxy, "http"), is_secure(stranger, "https")] == [
+            True,
+            False,
+            False,
+        ]

@@ -62,8 +62,10 @@ package final class Call {
         return [services.settings.publicUrl, "https://\(host)", isSecure ? nil : "http://\(host)"].contains(origin)
     }
 
-    /// Whether browsers reach this server by HTTPS.
-    package var isSecure: Bool { services.settings.baseURL.hasPrefix("https:") }
+    /// Whether browsers reach this server by HTTPS, by its public URL or by a trusted proxy's statement.
+    package var isSecure: Bool {
+        services.settings.baseURL.hasPrefix("https:") || proxyHeader("X-Forwarded-Proto") == "https"
+    }
 
     /// Counts the request, once, against the rate limit of its user, or of its address if it has none.
     func applyRateLimit(for user: Principal? = nil) throws {
