@@ -10,7 +10,8 @@ package struct ApplyRequest: Sendable {
         fileprivate var expected: JSONValue?
         fileprivate var isCreateOnly = false
 
-        package init(kind: String, id: String, document: JSONValue?) {
+        package init(kind: String, id: String, document: JSONValue?, expected: JSONValue? = nil) {
+            self.expected = expected
             self.kind = kind
             self.id = id
             self.document = document

@@ -44,7 +44,8 @@ package struct ApplyRun: Sendable {
         for source in file.entries {
             guard let kind = listed[source.kind] else { continue }
             let id = kind.isSingleton ? kind.id : source.id
-            let entry = ApplyRequest.Entry(kind: kind.id, id: id, document: source.body.json(as: kind.schema))
+            let entry = ApplyRequest.Entry(
+                kind: kind.id, id: id, document: source.body.json(as: kind.schema), expected: source.expected)
             if let first = outcome.sources[entry.name] {
                 // Files that can also be applied alone may share an entry.
                 if first.file != source.file, first.body.json(as: kind.schema) == entry.document { continue }

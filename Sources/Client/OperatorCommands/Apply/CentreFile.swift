@@ -1,5 +1,6 @@
 import ConfigurationBatches
 import Foundation
+import JSONDocuments
 import TextFiles
 package import YAMLDocuments
 
@@ -14,6 +15,8 @@ package struct CentreFile: Sendable {
         /// As in `agents[3]`; empty for a row of a spreadsheet.
         package let place: String
         let file: String
+        /// The stored document from which the body was made. The entry is refused if that has changed.
+        var expected: JSONValue?
 
         var division: String? { body["division"].flatMap { $0.isNull ? nil : $0.text } }
 

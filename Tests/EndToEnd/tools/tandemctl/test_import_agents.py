@@ -6,6 +6,9 @@ from pathlib import Path
 import openpyxl
 import pytest
 
+from support.json_server import JsonServer, Reply
+from support.tandemctl import Tandemctl
+
 IMPORT = ("import", "agents", "-f")
 SAVED = Path(__file__).parents[2] / "support/saved_tables"
 
@@ -182,3 +185,31 @@ def test_a_suspended_person_becomes_no_agent(ctl, stack):
 
     assert "marks the row as inactive" in result.stdout + result.stderr
     assert [stack.admin.request("GET", f"/agents/{id}").status_code for id in ("ida", "jon")] == [200, 404]
+
+
+class Colleague(JsonServer):
+    """Passes the requests on, and adds a member just before the import writes."""
+
+    def __init__(self, admin):
+        super().__init__()
+        self._admin = admin
+
+    def respond(self, request):
+        if request.method == "POST":
+            self._admin.put("/queues/support/members/cleo", {})
+        headers = {"Content-Type": "application/json"}
+        response = self._admin.http.request(
+            request.method, request.path, params=request.parameters, content=request.content, headers=headers
+        )
+        return Reply(response.content, response.status_code)
+
+
+def test_a_member_who_is_added_during_the_import_stays(ctl, stack):
+    ctl.apply("agents: [{id: cleo, name: Cleo}]")
+    with Colleague(stack.admin) as server:
+        result = Tandemctl(ctl.folder, server.url, stack.token("admin")).run(
+            *IMPORT, "-", stdin="id,name,queues\nben,Ben,support", status=1
+        )
+
+    assert "members support" in result.stderr and "has been changed" in result.stderr
+    assert [each["agent"] for each in stack.admin.get("/queues/support/members")["items"]] == ["cleo"]
