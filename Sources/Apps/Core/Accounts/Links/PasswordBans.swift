@@ -1,8 +1,9 @@
 import AppCore
 import Database
+import Foundation
 import JSONDocuments
 
-/// The enabled identity providers with `passwords: none`, which would keep a recovered administrator out.
+/// The enabled identity providers that restrict passwords. With `none`, they would keep a recovered administrator out.
 ///
 /// It works on the stored documents: the recovery command has only the database, and a broken provider may no longer
 /// pass the checks of an ordinary change.
@@ -13,6 +14,13 @@ struct PasswordBans {
         let document: JSONValue
     }
 
+    /// Does the work of ``limitSessions(until:)`` for the providers of earlier releases.
+    static let sessionMigration = """
+        UPDATE sessions SET expires_at = least(expires_at, now() + interval '1 hour' * (
+            SELECT min((document->>'sessionHours')::integer) FROM configuration WHERE kind = 'identity-providers'
+                AND document->>'passwords' <> 'all' AND document->>'disabled' IS DISTINCT FROM 'true'))
+        WHERE provider IS NULL
+        """
     private static let kind = IdentityProvider.info.path
 
     /// A condition on `users`: any source gives them the Administrator role, or a custom role that includes it.
@@ -27,6 +35,12 @@ struct PasswordBans {
     }
 
     let transaction: Transaction
+
+    /// Gives the open sessions that began with a password no longer than one at the provider that restricts passwords.
+    func limitSessions(until end: Date) async throws {
+        try await transaction.query(
+            "UPDATE sessions SET expires_at = \(end) WHERE provider IS NULL AND expires_at > \(end)")
+    }
 
     func providers() async throws -> [Provider] {
         try await transaction.query(

@@ -158,6 +158,10 @@ struct IdentityProvider: ConfigurationKind {
             try await transaction.query(
                 "UPDATE sessions SET second_factor = NULL WHERE provider = \(id) AND second_factor = 'provider'")
         }
+        if let new, !new.disabled, new.passwords != .all {
+            try await PasswordBans(transaction: transaction)
+                .limitSessions(until: services.now + TimeInterval(new.sessionHours * 3_600))
+        }
         let losesMapping = old?.mappings.contains { new?.mappings.contains($0) != true } ?? false
         guard losesMapping || new?.disabled == true || new?.issuer != old?.issuer else { return }
         let source = UserGrant.source(provider: id)
