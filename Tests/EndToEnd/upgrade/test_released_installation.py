@@ -254,6 +254,10 @@ def test_only_the_releases_periods_apply_until_an_administrator_sets_others(rest
         run_job(stack)
         listed = kinds(stack)
         assert {id: kind["days"] for id, kind in listed.items() if "days" in kind} == RELEASED_PERIODS
+        # An export carries these, so another installation keeps the same data.
+        for_ever = {id for id, kind in listed.items() if "days" not in kind and "minimumDays" in kind}
+        exported = stack.admin.get("/app-configuration/documents", kind="retention-periods")["items"]
+        assert exported == [{"id": id} for id in sorted(for_ever - {"conversations", "journeys"})]
         assert {id for id, kind in listed.items() if "deletedBefore" in kind} <= RELEASED_PERIODS.keys()
         assert [table for table in EMPTIED if count(stack, table) == 0] == []
         until_equal(lambda: count(stack, "jobs WHERE kind IN ('capture.sweep', 'journeys.prune')"), 0)

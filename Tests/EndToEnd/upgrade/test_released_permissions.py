@@ -23,6 +23,7 @@ def test_agents_read_no_history_until_an_administrator_allows_it(fixed_ports, re
         agent = User(stack.url, name, name, password=STATE["password"]).api
         assert not set(agent.get("/session")["permissions"]) & set(OPTIONAL)
         refused(agent.request("GET", path), 404)
+        assert stack.admin.get("/role-options")["items"] == [{"id": "agent", "permissions": []}]
 
         stack.admin.put("/role-options/agent", {"permissions": ["conversations.history"]})
 

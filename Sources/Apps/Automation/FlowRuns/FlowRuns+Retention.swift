@@ -5,7 +5,7 @@ extension FlowRuns {
     package static let storedData: [DataKind] = [
         DataKind(
             "flow-runs", "Flow runs", "The steps and outcomes of ended runs.",
-            period: .init(400, released: 400, minimum: 7)
+            period: .init(400, minimum: 7)
         ).expiring(
             ExpiryRule("flow_runs", heldBy: [.conversation()]) {
                 "started_at < \($0) AND (ended_at IS NOT NULL OR conversation IS NULL)"

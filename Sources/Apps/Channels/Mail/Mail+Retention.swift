@@ -12,7 +12,7 @@ extension Mail {
 
     static let filteredMail = DataKind(
         "filtered-mail", "Spam", "Spam, bounces and automatic replies that reached no agent.",
-        period: .init(30, released: 30, minimum: 1)
+        period: .init(30, minimum: 1)
     ).expiring(
         ExpiryRule("mail_filtered", heldBy: [.customer(), .identifier("party")], batchSize: 50) { "time < \($0)" }
             .deleting { try await FilteredFolder(services: $0.services).delete(where: $0.rows, in: $0.transaction) })

@@ -48,6 +48,7 @@ package enum Accounts: Feature {
         SecondFactors.schema + UsedChallenges.schema + SAMLSignOn.schema,
         PasswordLinks.schema + Leavers.schema,
         UserLanguages.schema,
+        RoleOptions.withheldPermissions, PasswordBans.sessionMigration,
     ]
 
     /// Users are staff, not customers.

@@ -3,8 +3,6 @@ import Database
 import JSONDocuments
 
 /// The optional permissions of the built-in role whose id the document has.
-///
-/// Without a document, a role has those that the installation was created with, so an upgrade grants none.
 struct RoleOptions: StandbyKind {
     static let lastingChanges: LastingChanges = [.creation, .changeAndDeletion]
     static let info = KindInfo(
@@ -15,13 +13,21 @@ struct RoleOptions: StandbyKind {
         "permissions": FieldRule(
             .identifier, note: "The optional permissions that are switched on.", count: 0...200, unique: "")
     ]
-    /// `accounts` is recorded after its last script, so it is missing only in a new installation. After a release,
-    /// give further permissions their defaults in a new script with the same condition.
+    private static let defaults = [
+        "agent": ["conversations.history", "conversations.search", "conversations.share", "customers.edit"]
+    ]
+    /// `accounts` is recorded after its last script, so it is missing only in a new installation.
     static let migration = """
         CREATE TABLE role_defaults (role text, permission text, PRIMARY KEY (role, permission));
         INSERT INTO role_defaults SELECT 'agent', unnest(ARRAY[
             'conversations.history', 'conversations.search', 'conversations.share', 'customers.edit'])
         WHERE NOT EXISTS (SELECT FROM migrations WHERE feature = 'accounts');
+        """
+    /// Stores that the agents of a release without these permissions have none, so that an upgrade grants nothing.
+    static let withheldPermissions = """
+        INSERT INTO configuration (kind, id, version, document, search_text)
+        SELECT 'role-options', 'agent', 0, '{"permissions":[]}', 'agent'
+        WHERE NOT EXISTS (SELECT FROM role_defaults) ON CONFLICT DO NOTHING
         """
 
     let permissions: [String]
@@ -41,14 +47,7 @@ struct RoleOptions: StandbyKind {
     /// Returns the optional permissions that are switched on, by role.
     static func inForce(in database: some SQLExecutor) async throws -> [String: [String]] {
         let rows = try await database.query(
-            """
-            SELECT id AS role, json_array_elements_text(document->'permissions') AS permission
-            FROM configuration WHERE kind = \(info.path)
-            UNION ALL SELECT role, permission FROM role_defaults
-            WHERE NOT EXISTS (SELECT FROM configuration WHERE kind = \(info.path) AND id = role)
-            """)
-        return try rows.reduce(into: [:]) { found, row in
-            found[try row.get("role", as: String.self), default: []].append(try row.get("permission"))
-        }
+            "SELECT id, document->'permissions' AS permissions FROM configuration WHERE kind = \(info.path)")
+        return try rows.reduce(into: defaults) { $0[try $1.get("id")] = try $1.json("permissions", as: [String].self) }
     }
 }

@@ -4,7 +4,7 @@ import AppCore
 package enum Retention: Feature {
     package static let name = "retention"
     package static let isRequired = true
-    package static let migrations = [RetentionPeriods.schema]
+    package static let migrations = [RetentionPeriods.schema, RetentionPeriods.keptData]
     package static let automaticTables = ["retention_defaults", "retention_horizons"]
     package static let storedData = ClusterPeriods.kinds
     package static let permissions = [Permission.readRetention, .manageRetention]

@@ -4,6 +4,7 @@ import JSONDocuments
 
 /// The period of the kind of data whose id the document has.
 struct RetentionPeriod: ConfigurationKind {
+    static let lastingChanges: LastingChanges = [.creation, .changeAndDeletion]
     static let days = Schema.integer(1...36_500)
     static let info = KindInfo(
         path: RetentionPeriods.path, title: "Retention periods", singular: "retention period",
@@ -22,9 +23,7 @@ struct RetentionPeriod: ConfigurationKind {
                 throw Problem.invalid("/id", "must be one of \(kinds.map(\.id).sorted().joined(separator: ", "))")
             }
             try new.days.map(period.check)
-        } else if let kind, let standard = try await RetentionPeriods(in: transaction).defaultDays(of: kind),
-            standard < old?.days ?? .max
-        {
+        } else if let standard = kind?.period?.standard, standard < old?.days ?? .max {
             throw Problem.conflict(
                 "Removing this period would shorten it to the default of \(standard) days, and delete older data. "
                     + "If you want that, first set it to \(standard) days. Nothing changed.")

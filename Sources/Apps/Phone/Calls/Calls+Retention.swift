@@ -5,7 +5,7 @@ extension Calls {
     package static let storedData: [DataKind] = [
         DataKind(
             "call-details", "Call details", "The numbers, times and results of calls.",
-            period: .init(730, released: 730, minimum: 1)
+            period: .init(730, minimum: 1)
         ).expiring(ExpiryRule("call_details", heldBy: [.conversation(), .identifiers("numbers")]) { "began < \($0)" }),
         .callHistory.expiring(
             ExpiryRule("calls", heldBy: [.identifier("record->>'number'")]) {

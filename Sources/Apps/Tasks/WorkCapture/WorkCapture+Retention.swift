@@ -6,7 +6,7 @@ extension WorkCapture {
         DataKind(
             "captured-tasks", "Captured tasks",
             "Imports, and failed, duplicate or discarded tasks. Other tasks stay until resolved, or with their item.",
-            period: .init(30, released: 30, minimum: 7)
+            period: .init(30, minimum: 7)
         )
         .expiring(
             ExpiryRule("captured_tasks", heldBy: [.conversation(), .customer(), .condition(mayBeHeld)]) {

@@ -6,7 +6,7 @@ extension WorkTriggers {
     package static let storedData: [DataKind] = [
         DataKind(
             "trigger-runs", "Trigger runs", "Ended runs. Dead letters stay \(deadLetterExtraDays) days longer.",
-            period: .init(7, released: 7, minimum: 7)
+            period: .init(7, minimum: 7)
         ).expiring(oldRuns, with: ["trigger_progress"]),
         .withConversation("trigger_changes"),
     ]

@@ -9,7 +9,7 @@ extension Engagement {
                 "web_flow_progress", "web_flow_work", bound: "The period of the site"),
         DataKind(
             "site-statistics", "Site statistics", "Counts of visits and offers, which remain after their visitor.",
-            period: .init(730, released: 730)
+            period: .init(730)
         )
         // A visit keeps its state within its site's period, and under a legal hold.
         .expiring(ExpiryRule("web_visits", heldBy: []) { "began < \($0) AND state IS NULL" })

@@ -4,18 +4,14 @@ import Database
 ///
 /// Several features can add tables and rules to the same kind.
 package struct DataKind: Sendable {
-    /// The defaults of a period that an administrator can change, in days.
+    /// A period that an administrator can change, in days.
     package struct Period: Sendable {
-        /// The default of a new installation.
         package let standard: Int
-        /// The default of an upgraded installation: the period of the earlier release, or nil if that had none.
-        package let released: Int?
         /// The shortest period with which the feature still works.
         package let minimum: Int
 
-        package init(_ standard: Int, released: Int? = nil, minimum: Int = 30) {
+        package init(_ standard: Int, minimum: Int = 30) {
             self.standard = standard
-            self.released = released
             self.minimum = minimum
         }
     }

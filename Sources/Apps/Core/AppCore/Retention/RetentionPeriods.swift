@@ -1,7 +1,7 @@
 import Database
 import Foundation
 
-/// The periods in force: those that an administrator has set, and otherwise the installation's defaults.
+/// The periods in force: those that are stored as documents, and otherwise the defaults.
 package struct RetentionPeriods: Sendable {
     /// The path of the configuration kind that holds the periods.
     package static let path = "retention-periods"
@@ -10,6 +10,16 @@ package struct RetentionPeriods: Sendable {
         CREATE TABLE retention_defaults (installed_at timestamptz PRIMARY KEY);
         INSERT INTO retention_defaults SELECT now() WHERE NOT EXISTS (SELECT FROM migrations WHERE feature = 'accounts');
         CREATE TABLE retention_horizons (table_name text PRIMARY KEY, time timestamptz NOT NULL);
+        """
+    /// Stores "for ever" for the data that a release without periods never deleted, unless it has a period by now.
+    package static let keptData = """
+        INSERT INTO configuration (kind, id, version, document, search_text)
+        SELECT 'retention-periods', id, 0, '{}', id FROM unnest(ARRAY[
+            'automation-statistics', 'call-statistics', 'campaign-attempts', 'configuration-audit', 'consent-history',
+            'crm-entries', 'do-not-contact-checks', 'document-trash', 'document-versions', 'failed-jobs',
+            'former-workspaces', 'number-orders', 'performance', 'recording-audit', 'report-details', 'report-totals',
+            'schedules', 'search-audit', 'team-chat']) AS id
+        WHERE NOT EXISTS (SELECT FROM retention_defaults) ON CONFLICT DO NOTHING
         """
 
     /// Nil if the data comes from a release without retention periods.
@@ -24,11 +34,7 @@ package struct RetentionPeriods: Sendable {
     }
 
     /// Returns nil if the kind's data is not deleted by age.
-    package func days(of kind: DataKind) -> Int? { chosen[kind.id] ?? defaultDays(of: kind) }
-
-    package func defaultDays(of kind: DataKind) -> Int? {
-        installedAt != nil ? kind.period?.standard : kind.period?.released
-    }
+    package func days(of kind: DataKind) -> Int? { chosen[kind.id] ?? kind.period?.standard }
 
     /// Returns an expression for the time before which a table lacks rows. It is `-infinity` if none were deleted.
     package static func horizon(of table: String) -> SQL {
