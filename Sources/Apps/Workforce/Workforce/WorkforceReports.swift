@@ -50,7 +50,7 @@ enum WorkforceReports {
             + [
                 seconds(
                     "approvedSeconds", "Approved time", "The paid time of approved requests, by shift or work plan.",
-                    "60 * (SELECT sum(length) FROM unnest(\(TimeOffStore.dayMinutes)) AS length)",
+                    "60 * (SELECT sum(length) FROM unnest(day_minutes) AS length)",
                     if: "state = 'approved'")
             ]
         let ofTrades = counts([

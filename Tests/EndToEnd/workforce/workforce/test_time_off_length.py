@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 from playwright.sync_api import expect
 
+from support.feed import sql
 from support.fixtures import own_stack
 from support.hours import ALWAYS, clear_hours, holiday, set_hours
 from support.report_api import report
@@ -94,3 +95,17 @@ def test_a_part_of_a_day_takes_only_the_paid_time_of_the_shift(workforce):
     request_time_off(ann, workforce.start, **{"from": "06:00", "to": "12:00"})
 
     assert approved_hours(workforce) == 2.5
+
+
+def test_a_request_that_the_previous_release_stores_has_its_length_on_each_day(stack, workforce):
+    ann = workforce.agent("Ann")
+    dates = ",".join(str(day) for day in days(workforce.start, 2))
+    columns = "agent, unit, division, code, dates, minutes, state, began, updated"
+    values = (
+        f"'{ann.id}', '{workforce.team}', '{workforce.centre.division}', 'time-off', '{{{dates}}}', 300, 'approved'"
+    )
+
+    sql(stack, f"INSERT INTO time_off ({columns}) VALUES ({values}, now(), now())")
+
+    assert sql(stack, f"SELECT day_minutes FROM time_off WHERE agent = '{ann.id}'") == ["{300,300}"]
+    assert [each["dayMinutes"] for each in ann.api.get("/time-off-requests")["items"]] == [[300, 300]]

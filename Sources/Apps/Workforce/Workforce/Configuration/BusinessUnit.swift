@@ -194,6 +194,8 @@ struct ManagementUnit: ConfigurationKind {
             throw Problem.invalid(
                 "/periodWeeks", "cannot change while the work plan \(plan.name) has limits for the period")
         }
+        try await PlanMembers(services: services, transaction: transaction)
+            .remove(Set(old?.agents ?? []).subtracting(new.agents), from: id)
         let store = ConfigurationStore<Self>(services)
         try await WorkforceReports.unit.setName(new.name, of: id, division: new.division, in: transaction)
         try await store.requireExclusive(new.agents, of: id, in: transaction) { $0.agents }

@@ -33,9 +33,11 @@ struct TimeOffStore {
         let timeOffLimit: String?
     }
 
-    static let daySchema = "ALTER TABLE time_off ADD day_minutes integer[]"
-    /// SQL for the minutes of each date. A request of an earlier release has one length for all.
-    static let dayMinutes = "coalesce(day_minutes, array_fill(minutes, ARRAY[cardinality(dates)]))"
+    /// Release f35ec9e stores one length for all dates, also while it runs beside this one. Read only `day_minutes`.
+    static let daySchema = """
+        ALTER TABLE time_off ADD measured_minutes integer[], ADD day_minutes integer[]
+            GENERATED ALWAYS AS (coalesce(measured_minutes, array_fill(minutes, ARRAY[cardinality(dates)]))) STORED
+        """
 
     let database: any SQLExecutor
 
@@ -95,7 +97,7 @@ struct TimeOffStore {
     ) async throws -> [LocalDate: Int] {
         try await database.query(
             """
-            SELECT day, sum(length) FROM time_off, unnest(dates, \(raw: Self.dayMinutes)) AS taken (day, length)
+            SELECT day, sum(length) FROM time_off, unnest(dates, day_minutes) AS taken (day, length)
             WHERE (state = 'approved' OR (state = 'pending' AND id <> \(request))) AND time_off_limit = \(limit)
             AND dates && \(dates.map(\.description))::date[] GROUP BY day
             """
@@ -107,7 +109,7 @@ struct TimeOffStore {
         try await database.query(
             """
             INSERT INTO time_off (agent, unit, division, code, dates, start_minute, minutes, note, state,
-                time_off_limit, began, updated, day_minutes)
+                time_off_limit, began, updated, measured_minutes)
             VALUES (\(new.agent), \(new.unit), \(new.division), \(new.code), \(new.dates.map(\.description)),
                 \(new.from?.minutes), \(new.minutes), \(new.note), 'pending', \(new.limit),
                 \(new.createdAt), \(new.createdAt), \(new.dayMinutes.map(String.init))::integer[])
@@ -155,7 +157,7 @@ struct TimeOffStore {
             """
             SELECT id, agent, \(raw: ReportDimension.agent.label(of: "agent")) AS agent_name, unit AS management_unit,
                 code, to_json(dates) AS dates, start_minute AS "from", minutes, note, state, time_off_limit AS "limit",
-                to_json(\(raw: Self.dayMinutes)) AS day_minutes,
+                to_json(day_minutes) AS day_minutes,
                 decided_by, reason, began AS created_at, CASE WHEN state = 'waitlisted' THEN (
                     SELECT count(*) FROM time_off other WHERE other.state = 'waitlisted' AND other.id <= time_off.id
                         AND other.time_off_limit = time_off.time_off_limit AND other.dates && time_off.dates
