@@ -72,6 +72,7 @@ struct ChatStore {
                 INSERT INTO team_members SELECT id, \(added.id), last_message FROM team_chats
                 WHERE id = \(member.chat.id)
                 """)
+            try await Revocable.membership.note(["\(member.chat.id) \(added.id)"], services.hub, in: transaction)
             try await member.chat.append(.added, added.name, by: member.user, in: transaction)
         }
     }
@@ -84,6 +85,7 @@ struct ChatStore {
             try await member.chat.append(
                 user == member.user.id ? .left : .removed, name, by: member.user, in: transaction)
             try await member.chat.remove(user, in: transaction)
+            try await Revocable.membership.note(["\(member.chat.id) \(user)"], services.hub, in: transaction)
         }
     }
 

@@ -42,6 +42,7 @@ package enum TeamChat: Feature {
     ]
 
     package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any RevocationSource.Type).self, by: Self.self)
         declarations.provide((any MentionSource.Type).self, by: TeamMessageMentions.self)
     }
 

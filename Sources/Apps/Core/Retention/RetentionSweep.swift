@@ -51,6 +51,8 @@ struct RetentionSweep: Sendable {
     }
 
     @Sendable private func run(_ job: Job) async throws -> JobKind.Outcome {
+        // A longer period can be among them.
+        try await Revocations(services).awaitLost()
         let now = services.now
         var cache = HoldCache()
         var results: Set<Progress> = []

@@ -60,12 +60,12 @@ package struct Outbox: Sendable {
         try await !database.query("SELECT FROM \(sql: Self.stop(topic, recipient))").isEmpty
     }
 
-    func setStopped(_ isStopped: Bool, _ recipient: String, _ topic: String, in database: some SQLExecutor) async throws
-    {
-        try await database.query(
+    func setStopped(_ isStopped: Bool, _ recipient: String, _ topic: String, in transaction: Transaction) async throws {
+        try await transaction.query(
             isStopped
                 ? "INSERT INTO system_email_stops VALUES (\(topic), \(recipient)) ON CONFLICT DO NOTHING"
                 : "DELETE FROM \(sql: Self.stop(topic, recipient))")
+        try await Revocable.emailStop.note(["\(topic) \(recipient)"], services.hub, in: transaction)
     }
 
     /// Returns the keys of the alerts about a topic's emails that are being retried, and about those that were given up.

@@ -34,7 +34,11 @@ struct StopLink: Codable {
             let link = try? TandemJSON.decode(Self.self, from: Array(text.utf8))
         else { return Response(404, page: "This link is not valid", body: "<p>Use the link in a newer email.</p>") }
         let outbox = Outbox(services)
-        if let stopping { try await outbox.setStopped(stopping, link.recipient, link.topic, in: services.database) }
+        if let stopping {
+            try await services.database.transaction {
+                try await outbox.setStopped(stopping, link.recipient, link.topic, in: $0)
+            }
+        }
         let isStopped = try await outbox.hasStopped(link.recipient, link.topic, in: services.database)
         let action = "\(services.settings.apiURL)/stop-emails/\(call["token"])\(isStopped ? "/resume" : "")"
         return Response(

@@ -40,6 +40,10 @@ package enum SystemMail: Feature {
     /// Recipients are staff and their partners, not customers.
     package static func personalData(_ services: Services) -> (any PersonalData)? { nil }
 
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any RevocationSource.Type).self, by: Self.self)
+    }
+
     package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
         try await AlertSubscriptions(services: services).delete(id, in: transaction)
         try await Outbox(services).forget(user: id, in: transaction)

@@ -49,6 +49,7 @@ package enum CustomerSearch: Feature {
 
     package static func declare(in declarations: inout Registry.Declarations) {
         declarations.provide((any MentionSource.Type).self, by: TaskMentions.self)
+        declarations.provide((any RevocationSource.Type).self, by: Self.self)
     }
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { CustomerIndex(services: services) }

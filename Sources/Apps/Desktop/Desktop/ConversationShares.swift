@@ -86,6 +86,7 @@ package enum ConversationShares: ConversationShareSource {
                 "DELETE FROM conversation_shares WHERE conversation = \(conversation) AND user_id = \(user) RETURNING 1"
             )
             guard !rows.isEmpty else { return }
+            try await Revocable.conversationShare.note(["\(conversation) \(user)"], services.hub, in: transaction)
             try await AlertInbox(services).resolve("mention/\(conversation)/\(user)", in: transaction)
             try await AuditLog.record(
                 kind: auditKind, id: conversation, before: ["users": [.text(user)]], after: nil, by: reader.user,

@@ -25,6 +25,7 @@ package enum Desktop: Feature {
     ]
 
     package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any RevocationSource.Type).self, by: Self.self)
         declarations.provide((any ConversationShareSource.Type).self, by: ConversationShares.self)
         declarations.provide((any ConversationTextSource.Type).self, by: Self.self)
     }

@@ -48,6 +48,10 @@ package enum ReportExports: Feature {
         ExportData(store: ExportStore(services: services))
     }
 
+    package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any RevocationSource.Type).self, by: Self.self)
+    }
+
     package static func didDeleteUser(_ id: String, _ services: Services, in transaction: Transaction) async throws {
         try await ScheduleStore(services: services).deleteAll(of: id, in: transaction)
         try await ReportRecipients.remove(id, in: transaction)

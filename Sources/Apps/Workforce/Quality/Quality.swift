@@ -76,6 +76,7 @@ package enum Quality: RecordingObserver, ConversationProtector, RollbackRepair, 
         "SELECT conversation FROM quality_interactions WHERE protection IS NOT NULL"
 
     package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any RevocationSource.Type).self, by: Self.self)
         declarations.provide((any RecordingObserver.Type).self, by: Self.self)
         declarations.provide((any ConversationProtector.Type).self, by: Self.self)
         declarations.provide((any RollbackRepair.Type).self, by: Self.self)

@@ -13,13 +13,14 @@ package enum Workforce: Feature {
     ]
     package static let migrations = [
         schema, UncoveredShiftStore.schema, FormerAgents.schema, EditedShifts.schema, ReschedulingStore.schema,
-        ReschedulingStore.undoSchema, TimeOffStore.daySchema,
+        ReschedulingStore.undoSchema, TimeOffStore.daySchema, PlanMembers.migration,
     ]
 
     /// It stores only counts of contacts.
     package static func personalData(_ services: Services) -> (any PersonalData)? { nil }
 
     package static func declare(in declarations: inout Registry.Declarations) {
+        declarations.provide((any RevocationSource.Type).self, by: Self.self)
         declarations.provide((any DeparturePlans.Type).self, by: Self.self)
     }
 

@@ -27,6 +27,7 @@ def test_erased_mentions_stay_erased_with_the_same_database_and_with_a_new_one(s
         centre.admin.post("/erasure-mentions/settle", {"mention": mention["id"], "action": "erase"})
 
     roll_back(stack, tmp_path)
+    run_backup(stack, tmp_path, "accept", "--yes")
 
     for user in (ann, ben):
         user.renew_session()
@@ -37,3 +38,22 @@ def test_erased_mentions_stay_erased_with_the_same_database_and_with_a_new_one(s
     with Stack() as new:
         restore(new, tmp_path)
         assert traces(new, address) == [] and traces(new, kept) != []
+
+
+def test_a_mention_that_awaits_a_decision_is_listed_again(stack, centre, tmp_path):
+    address = centre.email(new_marker())
+    customer = centre.customer("Mia Wolf", emails=[address])
+    workspace = Workspace(*colleagues(centre, "Ann"))
+    for name in ("Kept.txt", "Open.txt"):
+        workspace.upload(name, address.encode())
+    back_up(stack, tmp_path)
+    wait_for_erasure(centre.admin, centre.admin.delete(f"/customers/{customer}"), "awaitingBackup")
+    kept, waiting = sorted(centre.admin.get("/erasure-mentions")["items"], key=lambda each: each["title"])
+    centre.admin.post("/erasure-mentions/settle", {"mention": kept["id"], "action": "keep"})
+
+    roll_back(stack, tmp_path)
+    run_backup(stack, tmp_path, "accept", "--yes")
+
+    [listed] = centre.admin.get("/erasure-mentions")["items"]
+    assert listed | {"id": waiting["id"]} == waiting
+    assert "An erased customer is still mentioned" in str(centre.admin.get("/alerts")["items"])

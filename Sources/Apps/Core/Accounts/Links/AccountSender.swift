@@ -12,6 +12,7 @@ package struct AccountSender: ConfigurationKind {
         case mailbox, smtp
     }
 
+    package static let lastingChanges: LastingChanges = .changeAndDeletion
     package static let info = KindInfo(
         path: "account-senders", title: "Account email", singular: "account email sender",
         description: "Sends invitations, password reset links, scheduled reports and people's alerts.",

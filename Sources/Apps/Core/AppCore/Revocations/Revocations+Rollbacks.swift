@@ -9,7 +9,7 @@ extension Revocations {
     private static let attemptLimit = Duration.seconds(2)
     private static let waitInterval = Duration.milliseconds(100)
 
-    /// Returns once no lost decision waits to be applied. Call it before granting access.
+    /// Returns once no lost decision waits to be applied. Call it before granting access or deleting data.
     /// - Throws: `DatabaseError.unavailable` after ten seconds.
     package func awaitLost() async throws {
         let deadline = ContinuousClock.now + Self.waitLimit

@@ -16,6 +16,7 @@ struct AlertDestination: ConfigurationKind, Equatable {
         case operations, all
     }
 
+    static let lastingChanges: LastingChanges = .changeAndDeletion
     static let info = KindInfo(
         path: "alert-destinations", title: "Alert destinations", singular: "alert destination",
         description: "Send alerts and recovery notices by email, to a webhook or to a team chat.",

@@ -54,15 +54,19 @@ struct MentionStore {
         guard !matches.isEmpty else { return }
         try await transaction.lock(Self.alertKey)
         for match in matches {
-            try await transaction.query(
-                """
-                INSERT INTO erasure_mentions (erasure, kind, item, digest, position, found_at)
-                VALUES (\(match.erasure), \(kind), \(match.text.item), \(match.text.digest), \(match.offset),
-                    \(services.now))
-                ON CONFLICT DO NOTHING
-                """)
+            try await Revocable.mention.note(
+                after: """
+                    INSERT INTO erasure_mentions (erasure, kind, item, digest, position, found_at)
+                    VALUES (\(match.erasure), \(kind), \(match.text.item), \(match.text.digest), \(match.offset),
+                        \(services.now))
+                    ON CONFLICT DO NOTHING RETURNING \(sql: Revocable.mentionKey) AS key
+                    """, services.hub, in: transaction)
         }
-        try await AlertInbox(services).count(matches.count, under: Self.alertKey, in: transaction) { _ in
+        try await announce(matches.count, in: transaction)
+    }
+
+    func announce(_ count: Int, in transaction: Transaction) async throws {
+        try await AlertInbox(services).count(count, under: Self.alertKey, in: transaction) { _ in
             Alert(
                 key: Self.alertKey, severity: .warning, title: "An erased customer is still mentioned",
                 detail: "Documents, messages or tasks contain the customer's address or number. Erase or keep each.",
@@ -119,11 +123,12 @@ struct MentionStore {
 
     private func remove(_ entry: Entry, fromAllErasures: Bool, in transaction: Transaction) async throws {
         try await transaction.lock(Self.alertKey)
-        try await transaction.query(
-            """
-            DELETE FROM erasure_mentions
-            WHERE kind = \(entry.kind) AND item = \(entry.item) AND (\(fromAllErasures) OR id = \(entry.id))
-            """)
+        try await Revocable.mention.note(
+            after: """
+                DELETE FROM erasure_mentions
+                WHERE kind = \(entry.kind) AND item = \(entry.item) AND (\(fromAllErasures) OR id = \(entry.id))
+                RETURNING \(sql: Revocable.mentionKey) AS key
+                """, services.hub, in: transaction)
         if try await transaction.query("SELECT FROM erasure_mentions LIMIT 1").isEmpty {
             try await AlertInbox(services).resolve(Self.alertKey, in: transaction)
         }

@@ -45,8 +45,9 @@ struct ScheduleStore: Sendable {
 
     func delete(_ id: String, as user: Principal) async throws {
         try await services.database.transaction { transaction in
-            try await recordChange(id, from: lock(id, user, transaction), to: nil, user, transaction)
+            let before = try await lock(id, user, transaction)
             try await transaction.query("DELETE FROM report_schedules WHERE id = \(id)")
+            try await recordChange(id, from: before, to: nil, user, transaction)
             try await services.jobs.delete(ScheduleJob.name, keys: [id], in: transaction)
         }
     }
@@ -92,6 +93,7 @@ struct ScheduleStore: Sendable {
     ) async throws {
         try await AlertInbox(services).resolve(ScheduleJob.alertKey(id), in: transaction)
         try await Outbox(services).resolveFailure(of: ReportMailing.topic(id), in: transaction)
+        if before != nil { try await Revocable.reportSchedule.note([id], services.hub, in: transaction) }
         try await AuditLog.record(
             kind: "report-schedules", id: id, before: before?.json(), after: after?.json(), by: user, at: services.now,
             in: transaction)

@@ -62,6 +62,8 @@ struct InteractionStorage {
             try await RecordingAudit(services).record(
                 action, of: known.conversation, in: known.division, by: user.id, in: transaction)
             if action != .restore {
+                try await Revocable.protection.note(
+                    ["\(known.conversation) \(known.id)"], services.hub, in: transaction)
                 try await services.jobs.schedule(
                     ProtectionJob.name, key: known.conversation, at: services.now, in: transaction)
             }
@@ -81,6 +83,7 @@ struct InteractionStorage {
         if !isDue { next.add(interaction.deleteAt) }
         if hasScreens, let time = interaction.screensDeleteAt, time > now { next.add(time) }
         guard isDue || (hasScreens && interaction.screensDeleteAt ?? .distantFuture <= now) else { return next }
+        try await Revocations(services).awaitLost()
         let isHeld = try await stores.cluster.hasLegalHold(onConversation: conversation.id)
         try await services.database.transaction { transaction in
             let store = InteractionStore(services, in: transaction)

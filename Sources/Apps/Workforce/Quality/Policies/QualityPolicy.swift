@@ -96,6 +96,7 @@ struct QualityPolicy: ConfigurationKind {
     }
 
     static let timeZonePath = ["timeZone"]
+    static let lastingChanges: LastingChanges = .changeAndDeletion
     static let info = KindInfo.quality(
         "quality-policies", "Policies", "policy",
         "Which interactions are retained, deleted, exported, evaluated and surveyed.")

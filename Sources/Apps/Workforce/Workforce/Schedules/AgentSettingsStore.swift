@@ -42,17 +42,15 @@ struct AgentSettingsStore {
         )
     }
 
-    func setCalendarToken(hash: String, of agent: String) async throws {
+    /// Nil stops the link. Call it in a transaction.
+    func setCalendarToken(hash: String?, of agent: String, _ hub: Hub) async throws {
         try await database.query(
             """
             INSERT INTO agent_settings VALUES (\(agent), '{}', \(hash))
             ON CONFLICT (agent) DO UPDATE SET calendar_token = excluded.calendar_token
             """
         )
-    }
-
-    func removeCalendarToken(of agent: String) async throws {
-        try await database.query("UPDATE agent_settings SET calendar_token = NULL WHERE agent = \(agent)")
+        try await Revocable.calendarLink.note([agent], hub, in: database)
     }
 
     func delete(of agent: String) async throws {

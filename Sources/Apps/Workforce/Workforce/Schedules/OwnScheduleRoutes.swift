@@ -47,12 +47,17 @@ enum OwnScheduleRoutes {
                 access: own, statuses: [201]
             ) { call, user in
                 let token = Signer.randomID()
-                try await AgentSettingsStore(database: call.services.database).setCalendarToken(
-                    hash: hash(token), of: user.id)
+                try await call.services.database.transaction {
+                    try await AgentSettingsStore(database: $0)
+                        .setCalendarToken(hash: hash(token), of: user.id, call.services.hub)
+                }
                 return CalendarLink(url: "\(call.services.settings.apiURL)/calendars/\(token)")
             },
             Route(.delete, "\(path)/calendar-link", "Stop your calendar link", access: own) { call, user in
-                try await AgentSettingsStore(database: call.services.database).removeCalendarToken(of: user.id)
+                try await call.services.database.transaction {
+                    try await AgentSettingsStore(database: $0).setCalendarToken(
+                        hash: nil, of: user.id, call.services.hub)
+                }
                 return NoContent()
             },
             Route(.get, "/calendars/{token}", "Read a schedule as iCalendar", access: .open, output: .bytes) {
