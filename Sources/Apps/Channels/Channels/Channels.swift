@@ -166,6 +166,7 @@ package enum Channels: ServiceLineSource, AfterAgentChannel, ConsentFeature {
         ConsentRecords.schema,
         "ALTER TABLE channel_outgoing ADD COLUMN open_attempts integer NOT NULL DEFAULT 0;",
         AutomaticResponses.columns,
+        "DELETE FROM jobs WHERE kind IN ('channels.copyOptOut', 'channels.restoreOptOuts');",
     ]
 
     package static func declare(in declarations: inout Registry.Declarations) {
@@ -212,12 +213,10 @@ package enum Channels: ServiceLineSource, AfterAgentChannel, ConsentFeature {
         registry.jobs += [
             ReceiveJob(directory: directory, flows: FlowChannel(services)).kind, PollJob(directory: directory).kind,
             OpeningJob(directory: directory).kind, SendJob(directory: directory).kind,
-            ReceiptJob(directory: directory).kind, OptOutCopies(services: services).job,
-            OptOutRepair(directory: directory).kind, FailedReplyJob(directory: directory).kind,
+            ReceiptJob(directory: directory).kind, FailedReplyJob(directory: directory).kind,
             FileJob(directory: directory).kind, AliasJob(directory: directory).kind, MarkJob(directory: directory).kind,
             RecoveryJob(directory: directory).kind,
         ]
-        registry.feedConsumers.append(OptOutRepair(directory: directory))
         registry.feedConsumers.append(SendConsumer(services: services))
         registry.feedConsumers.append(FailedReplyConsumer(services: services))
         let monitor = BacklogMonitor(directory: directory)

@@ -98,7 +98,6 @@ package struct Consents: Sendable {
     /// Returns whether the entry existed.
     func delete(_ id: String) async throws -> Bool {
         guard let entry = try await entry(id) else { return false }
-        try await OptOutCopies(services: services).write(entry, deletedAt: services.now)
         try await database.query("DELETE FROM consents WHERE id = \(id)")
         try await Revocable.optOut.note([id], services.hub, in: database)
         try await announceChange(for: entry.address, on: entry.channel)
@@ -144,7 +143,6 @@ package struct Consents: Sendable {
         }
         for row in changed {
             try await Revocable.optOut.note([row.get("id")], services.hub, in: database)
-            try await services.jobs.schedule(OptOutCopies.jobName, key: row.get("id"), at: services.now, in: database)
             try await announceToCalls(row.get("id"), on: channel, isOptedOut: state == .optedOut)
         }
         try await database.query(
