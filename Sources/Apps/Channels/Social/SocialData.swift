@@ -67,6 +67,17 @@ struct SocialData: AddressKeyedData, ConversationAddressData {
         }
     }
 
+    /// Those that were erased by their author, who need not be a customer.
+    var erasedPosts: ErasedItems { ErasedItems("social_posts", key: "social_posts.key", services) }
+
+    func eraseItemsFromRestored(in transaction: Transaction) async throws {
+        let isErased = try await erasedPosts.erasedSinceBackup(in: transaction)
+        let authors: [String] = try await transaction.query(
+            "DELETE FROM social_posts WHERE \(sql: isErased) RETURNING author_key"
+        ).map { try $0.get("author_key") }
+        try await UnscoredPost.discard(ofAuthors: authors, in: transaction)
+    }
+
     func storedIdentifiers(in transaction: Transaction) -> SQL {
         "SELECT \(sql: Self.handle) AS identifier FROM social_posts"
     }

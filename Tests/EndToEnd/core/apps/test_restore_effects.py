@@ -6,11 +6,13 @@ from uuid import uuid4
 
 from support.backups import back_up, roll_back, run_backup
 from support.channels import ChannelAgent
-from support.feed import sql, wait_for_consumers
+from support.feed import sql
 from support.fixtures import own_stack
 from support.flow_runs import CONCEALED, publish_flow, step
 from support.held_jobs import held_jobs
+from support.listening import Listening
 from support.notifications import signing_mailbox
+from support.providers.open_social import OpenSocial
 from support.providers.smpp import Smsc
 from support.quality import Quality, path_of
 from support.retention import hold, run_job
@@ -24,31 +26,42 @@ stack = own_stack()
 
 
 def test_opt_outs_without_a_conversation_return_unless_they_were_lifted(stack, centre, tmp_path):
-    def copies():
-        return [[copy["granted"] for copy in centre.admin.get(f"/customers/{id}")["consents"]] for id in customers]
-
     def listed():
         return {item["address"]: item for item in centre.admin.get("/consents", state="optedOut")["items"]}
 
     with Smsc(centre) as smsc:
         smsc.connect(centre.queue())
         stopped, restarted, deleted = numbers = [smsc.new_customer() for _ in range(3)]
-        customers = [centre.customer(f"Zoe {index}", phones=[number]) for index, number in enumerate(numbers)]
-        wait_for_consumers(centre.admin)
+        customer = centre.customer("Zoe", phones=[stopped])
         back_up(stack, tmp_path)
         for number in numbers:
             smsc.write(number, "STOP")
-        until_equal(copies, [[False]] * 3)
-        before = listed()
+        until_equal(lambda: set(listed()), set(numbers))
         smsc.write(restarted, "START")
-        centre.admin.delete(f"/consents/{before[deleted]['id']}")
-        until_equal(copies, [[False], [True], [True]])
+        centre.admin.delete(f"/consents/{listed()[deleted]['id']}")
+        until_equal(lambda: set(listed()), {stopped})
 
         roll_back(stack, tmp_path)
 
-        until(listed, "an opt-out")
-        until_equal(lambda: sql(stack, "SELECT key FROM jobs WHERE kind = 'channels.restoreOptOuts'"), [])
         assert {address: item["source"] for address, item in listed().items()} == {stopped: "keyword"}
+        assert not centre.admin.get(f"/customers/{customer}").get("consents")
+
+
+def test_the_erasure_of_a_social_author_outlasts_a_restore(stack, centre, tmp_path):
+    listening = Listening(centre)
+    listening.topic("Brand", "brandX")
+    with OpenSocial(centre) as network:
+        network.connect(centre.queue())
+        author = network.new_customer()
+        network.publish("brandX stays")
+        network.publish("brandX goes", author, handle="@goes")
+        until_equal(lambda: len(listening.texts()), 2)
+        back_up(stack, tmp_path)
+        centre.admin.post("/social-authors/erase", {"platform": "open-social", "author": "@goes"})
+
+        roll_back(stack, tmp_path)
+
+        assert listening.texts() == ["brandX stays"]
 
 
 def test_a_repeated_sms_is_dropped_but_the_same_answer_to_a_new_question_is_not(stack, centre, tmp_path):

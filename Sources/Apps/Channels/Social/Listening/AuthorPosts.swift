@@ -34,6 +34,7 @@ struct AuthorPosts {
         }
         return try await services.database.transaction { transaction in
             try await UnscoredPost.discard(ofAuthors: addresses.map(platform.authorKey), in: transaction)
+            try await SocialData(services).erasedPosts.add(where: condition, in: transaction)
             let rows = try await transaction.query(
                 """
                 WITH erased AS (DELETE FROM social_posts WHERE \(sql: condition) RETURNING id)
