@@ -55,6 +55,24 @@ package struct Revocable: Sendable {
         try await note(keys, hub, in: database)
         return keys
     }
+
+    /// Counts the notes whose `state` meets a condition.
+    package func count(where condition: SQL, since time: Date, in transaction: Transaction) async throws -> Int {
+        try await transaction.query(
+            """
+            SELECT count(*) FROM revocations
+            WHERE kind = \(name) AND number >= \(Revocations.number(at: time)) AND \(sql: condition)
+            """)[0].get("count")
+    }
+
+    /// Deletes notes whose `state` meets a condition. A restore of an earlier backup then lacks their decisions.
+    package func discard(where condition: SQL, before time: Date, in transaction: Transaction) async throws {
+        try await transaction.query(
+            """
+            DELETE FROM revocations
+            WHERE kind = \(name) AND number < \(Revocations.number(at: time)) AND \(sql: condition)
+            """)
+    }
 }
 
 /// A feature with ``Revocable`` decisions.

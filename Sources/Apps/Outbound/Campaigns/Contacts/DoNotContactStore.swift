@@ -75,12 +75,14 @@ struct DoNotContactStore {
     }
 
     func add(_ entries: [(address: String, expiry: Date?)], source: String, _ services: Services) async throws {
-        _ = try await save(
+        let changed = try await save(
             entries.map { NewEntry(id: $0.address.digest, address: $0.address, expiry: $0.expiry) }, source: source,
             now: services.now, hub: services.hub)
+        try await Revocable.doNotContact.note(changed.keys.map { "\(list) \($0)" }, services.hub, in: database)
     }
 
     /// Returns whether each entry that changed is new, by id. One that exists keeps the later of the two expiries.
+    /// The caller notes them as revocations.
     func save(_ entries: [NewEntry], source: String, now: Date, hub: Hub) async throws -> [String: Bool] {
         let changed = try await changes(
             """
@@ -90,7 +92,6 @@ struct DoNotContactStore {
             SET expires_at = excluded.expires_at, source = excluded.source, time = excluded.time
             WHERE old.expires_at < coalesce(excluded.expires_at, 'infinity') RETURNING id, xmax = 0 AS is_new
             """)
-        try await Revocable.doNotContact.note(changed.keys.map { "\(list) \($0)" }, hub, in: database)
         guard changed.count <= Self.signalLimit else {
             try await hub.publish(Signal("imported", on: Self.topic, ["list": list]), onCommitOf: database)
             return changed

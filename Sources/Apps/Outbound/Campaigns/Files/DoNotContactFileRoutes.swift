@@ -27,10 +27,14 @@ struct DoNotContactFileRoutes: Sendable {
         try await run.transaction { transaction in
             let store = DoNotContactStore(list: call["id"], database: transaction)
             let seen = run.isDryRun ? try await DryRunKeys(in: transaction) : nil
+            var notes = try await ImportNotes(of: store.list, call.services, in: transaction)
             func save(_ entries: [DoNotContactStore.NewEntry]) async throws -> [String: Bool] {
                 entryCount += entries.count
                 guard let seen else {
-                    return try await store.save(entries, source: "import:\(user.id)", now: now, hub: call.services.hub)
+                    let changed = try await store.save(
+                        entries, source: ImportNotes.sourcePrefix + user.id, now: now, hub: call.services.hub)
+                    try await notes.add(changed.keys)
+                    return changed
                 }
                 let first = try await seen.insert(entries.map(\.id))
                 return try await store.predict(entries.filter { first.contains($0.id) })
@@ -47,6 +51,7 @@ struct DoNotContactFileRoutes: Sendable {
             guard rows.importer.hasFoundAddresses || run.report.counts.skipped > 0 else {
                 throw run.refuse("the file has no phone number or email address")
             }
+            try await notes.finish()
         }
         let ignored = rows.importer.ignoredColumns(of: rows.file)
         run.report.ignoredColumns = ignored.map { rows.file.table.columns[$0.position - 1].name }
