@@ -32,6 +32,7 @@ def test_a_flow_waits_for_the_customer_although_others_have_written(centre, mail
 
     mailbox.expect(2)
     assert mailbox.texts(ZOE) == ["Which address?", "We deliver to 1 Mill Lane."]
+    assert asked.envelope.rcpt_tos == [ZOE]
     messages = centre.admin.get(f"/conversations/{conversation}/messages")["items"]
     assert sorted(each["number"] for each in messages if each.get("payload") == "from:third-party") == [3, 4]
 

@@ -83,3 +83,13 @@ def test_a_listed_address_gets_only_replies(centre, outbound, mailbox):
     agent.reply("Soon.", mail={"action": "replyAll"})
 
     assert mailbox.expect(1)[0].envelope.rcpt_tos == [ZOE, colleague]
+
+
+def test_a_reply_without_an_action_goes_to_all_unless_it_names_its_recipients(mailbox):
+    agent = serve(mailbox, mailbox.compose(ZOE, "Where is it?", Cc=DEPOT))
+
+    agent.reply("Soon.")
+    for mail in ({"subject": "Your parcel"}, {"action": "reply"}, {"to": [ZOE]}):
+        agent.reply("Soon.", mail=mail)
+
+    assert [mail.envelope.rcpt_tos for mail in mailbox.expect(4)] == [[ZOE, DEPOT], [ZOE, DEPOT], [ZOE], [ZOE]]

@@ -130,14 +130,15 @@ package struct ReplyOptions: APIModel {
 
         private static let addresses = FieldRule(.text(3...320), note: "By default the action decides.", count: 0...50)
         package static let rules = [
-            "action": FieldRule(standard: "reply"), "to": addresses, "cc": addresses, "bcc": addresses,
+            "action": FieldRule(note: "By default replyAll, or reply if to is given."), "to": addresses,
+            "cc": addresses, "bcc": addresses,
             "subject": FieldRule(.text(0...500)),
             "html": FieldRule(
                 .text(0...100_000),
                 note: "Is sanitized, and replaces the text. A picture's address is cid: and the id of one of the files."
             ),
         ]
-        package let action: Action
+        package let action: Action?
         package let to: [String]?
         package let cc: [String]?
         package let bcc: [String]?

@@ -88,7 +88,8 @@ struct MailSender: Sendable {
     private func heading(
         of message: OutgoingMessage, answering target: ReceivedMessage?, in conversation: String
     ) async throws -> MailHeading {
-        let action = message.options.mail?.action ?? .reply
+        let options = message.options.mail
+        let action = options?.action ?? (message.agent != nil && options?.to == nil ? .replyAll : .reply)
         let forwarded = try await forwardedSentMail(of: message, answering: target, in: conversation)
         guard action != .forward || target?.details["original"] != nil || forwarded != nil else {
             throw ChannelFailure.rejected("There is no email to forward.")
@@ -105,7 +106,7 @@ struct MailSender: Sendable {
         if message.agent == nil {
             heading.to = MailHeading(.reply, answering: nil, customer: message.to, isOwn: isOwn).to
         }
-        try heading.apply(message.options.mail, isOwn: isOwn)
+        try heading.apply(options, isOwn: isOwn)
         return heading
     }
 
