@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from support.action_flow import open_alerts
 from support.api import refused
 from support.dncscrub import REGISTERED, WIRELESS, DNCScrub
+from support.do_not_contact_provider import DoNotContactProvider
 from support.phone_page import PhoneControls, browser_that_plays
 from support.telephony.tones import Tone
 from support.waiting import until, until_equal
@@ -111,3 +112,13 @@ def test_an_emergency_number_can_be_dialled_while_another_is_checked(dialer, cal
     phone.dial("112")
 
     until_equal(lambda: phone.phone_button.is_visible() and dialer.dialled(), ["112"])
+
+
+def test_a_provider_with_tandems_protocol_is_asked_by_default(dialer, outbound, numbers):
+    with DoNotContactProvider(outbound) as provider:
+        provider.blocked[numbers[0]] = {}
+        ann = dialer.agent("Ann", auto_answer=False)
+
+        response = ann.api.request("POST", "/phone/calls", {"to": numbers[0]})
+
+        assert "blocked by the provider" in refused(response, 422)["detail"]

@@ -29,7 +29,7 @@ package struct DoNotContactList: ConfigurationKind {
             note: "By default 60, or ten seconds with Tandem's own protocol."),
         "providerChecksAgents": FieldRule(
             title: "Check agents' calls",
-            note: "Also asks the provider before agents' calls. By default on, except with Tandem's own protocol."),
+            note: "Also asks the provider before agents' calls. On by default."),
         "providerToken": FieldRule(
             .text(1...4_000), title: "Provider's token", note: "A bearer token, or DNCScrub's API key.", isSecret: true),
         "country": FieldRule(.text(2...2), note: "Of national numbers, as DE; by default the organization's."),
@@ -60,7 +60,7 @@ package struct DoNotContactList: ConfigurationKind {
         providerAction.map { "data-actions/\($0)" } ?? serviceURL.flatMap { URL(string: $0)?.host() } ?? ""
     }
     var cacheTime: TimeInterval { providerCacheMinutes.map { TimeInterval($0 * 60) } ?? (isCommercial ? 3_600 : 10) }
-    var checksAgents: Bool { hasProvider && campaignsOnly != true && providerChecksAgents ?? isCommercial }
+    var checksAgents: Bool { hasProvider && campaignsOnly != true && providerChecksAgents != false }
     private var isCommercial: Bool { dncScrub != nil || providerAction != nil }
 
     /// - Parameter divisions: `*` stands for all.

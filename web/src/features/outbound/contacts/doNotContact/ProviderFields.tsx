@@ -99,7 +99,7 @@ export function AgentFields({ editor: { document, readOnly, set } }: { editor: E
         <Checkbox
           label={t("checksAgents")}
           hint={t("checksAgentsHint")}
-          checked={document.providerChecksAgents ?? provider !== "protocol"}
+          checked={document.providerChecksAgents ?? true}
           disabled={readOnly}
           onChange={(isOn) => set("/providerChecksAgents", isOn)}
         />
