@@ -1,3 +1,5 @@
+import AppCore
+
 /// The numbers of each country's police, ambulance and fire services.
 enum EmergencyNumbers {
     private static let common: Set = ["112", "911", "999"]
@@ -8,4 +10,16 @@ enum EmergencyNumbers {
 
     /// Returns the three most common numbers if the country is not known.
     static func of(country: String?) -> Set<String> { country.flatMap { byCountry[$0] } ?? common }
+
+    /// Whether a number is one of those of the organization's country, or of an emergency location.
+    static func contain(_ number: String, _ services: Services) async throws -> Bool {
+        guard !number.hasPrefix("+") else { return false }
+        if of(country: try await services.country()).contains(number) { return true }
+        return try await !services.database.query(
+            """
+            SELECT FROM configuration
+            WHERE kind = \(EmergencyLocation.info.path) AND document::jsonb->'numbers' @> to_jsonb(\(number)::text)
+            """
+        ).isEmpty
+    }
 }

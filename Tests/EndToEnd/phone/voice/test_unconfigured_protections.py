@@ -1,5 +1,6 @@
 """Emergency calls and call limits in an installation that has configured neither."""
 
+from support.api import pointers
 from support.feed import sql
 from support.fixtures import own_stack
 from support.telephony.tones import Tone
@@ -40,3 +41,15 @@ def test_an_upgraded_installation_has_the_default_call_limit(stack, calls):
 
     reason = 'The call limit "Default" forbids premium-rate and satellite numbers such as +449098790123.'
     assert dial_test(stack, "+449098790123").get("reason") == reason
+
+
+def test_an_extension_cannot_have_the_digits_of_an_emergency_number(stack, centre):
+    stack.admin.put("/organization", {"country": "GB"})
+    ann = centre.agent("Ann Lee")
+
+    def save(number):
+        document = {"name": "Ann", "number": number, "user": ann.id, "division": centre.division}
+        return centre.admin.request("PUT", f"/phone-numbers/{centre.id('Ann')}", document)
+
+    assert pointers(save("999")) == pointers(save("112")) == ["/number"]
+    assert save("1120").is_success

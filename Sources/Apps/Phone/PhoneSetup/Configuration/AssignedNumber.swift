@@ -83,6 +83,9 @@ package struct AssignedNumber: ConfigurationKind {
         var checks = KindChecks(services, division: division)
         checks.expectNumber(number, at: "/number")
         checks.expect(
+            try await !EmergencyNumbers.contain(number, services), "/number",
+            "is an emergency number, so dialling it calls the emergency services; choose another extension")
+        checks.expect(
             [user, ringGroup, attendant, queue, serviceLine].count { $0 != nil } <= 1, user == nil ? "/queue" : "/user",
             "must be the only one of user, ring group, attendant, queue and service line")
         checks.expectNumber(unassignedForward, at: "/unassignedForward")
