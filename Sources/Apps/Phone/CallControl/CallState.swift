@@ -226,7 +226,14 @@ package struct CallState: Codable, Equatable, Sendable {
     /// The party who has put a call without a conversation on hold.
     package var holder: Seat?
     /// Nothing undoes a refusal.
-    package var recording = Recording.off { didSet { if oldValue == .refused { recording = .refused } } }
+    package var recording = Recording.off {
+        didSet {
+            if oldValue == .refused { recording = .refused }
+            if recording == .on, oldValue == .off { hasHeardNotice = true }
+        }
+    }
+    /// Whether the customer knows that the call may be recorded; nil before any attempt to say so.
+    package var hasHeardNotice: Bool?
     /// A flow's choice; nil follows the queue.
     package var transcribes: Bool?
     /// A flow's words for a caller who will be called back.

@@ -51,7 +51,12 @@ def test_CE43_check_19_prompts_announcements_and_recognition_use_the_chosen_lang
     steps = [language_menu(), topic | {"saveAs": "topic"}, keep, step("help", "transfer", queue=queue)]
     number = ivr.number(flow=publish_flow(centre, *steps, translations={"de": german}))
     question = ["Worum geht es?", "Für Bestellungen drücken Sie die 1.", "Für Rechnungen drücken Sie die 2."]
-    announcement = ["Alle Plätze sind belegt.", NEXT_IN_QUEUE, CALLBACK_OFFER]
+    announcement = [
+        "Dieses Gespräch kann aufgezeichnet werden.",
+        "Alle Plätze sind belegt.",
+        NEXT_IN_QUEUE,
+        CALLBACK_OFFER,
+    ]
 
     caller = ivr.call(number).expect(*MENU).press("2").expect(*question).say("Rechnungen, bitte.")
 

@@ -21,7 +21,7 @@ enum RecordingStep: StepKind {
                     + "from being transcribed. Default: unchanged."),
             StepField(
                 "notice", "Play the notice", .flag,
-                "Tells the caller when this turns the recording on. Turn it off if the flow has said so itself.",
+                "Tells the caller when this turns the recording or transcription on. Turn it off if the flow has said so itself.",
                 standard: true),
             .next,
             .exit(

@@ -114,7 +114,10 @@ final class CallerDialogue {
                 try await CallerFlows(line: line).runPhase(of: conversation, music: nil, in: session)
             }
             return .farewell(nil)
-        case .notice: if try await !line.announce(SpokenText.recordingNotice) { session.state.recording = .off }
+        case .notice:
+            let isTold = try await line.announce(SpokenText.recordingNotice)
+            session.state.hasHeardNotice = isTold
+            if !isTold { session.state.recording = .off }
         case .farewell(let text):
             if let text {
                 let own = SpokenMessage(text, in: session.stored.speech.promised)

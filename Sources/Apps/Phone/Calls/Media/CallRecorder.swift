@@ -79,6 +79,17 @@ enum CallRecorder {
         }
     }
 
+    /// Plays the notice before a call without a recording is transcribed. A caller hears it on entering the queue.
+    static func announceTranscript(in session: isolated CallSession) {
+        let call = session.state
+        guard call.hasHeardNotice == nil, call.recording == .off, call.task == nil, call.interruption == nil,
+            call.customer.isUp, session.wantedTranscriber != nil,
+            session.layout.isWithAgent || (call.direction == .inbound && session.layout.phase == .queue)
+        else { return }
+        session.state.hasHeardNotice = false
+        session.state.task = .notice
+    }
+
     /// Performs a flow's Recording step.
     static func apply(
         _ change: RecordingChange, on line: CallerLine, in session: isolated CallSession
@@ -96,6 +107,7 @@ enum CallRecorder {
         case .on, nil: break
         }
         session.state.transcribes = change.transcribes ?? session.state.transcribes
+        if change.transcribes == true, !change.playsNotice { session.state.hasHeardNotice = true }
         // The flow does not repeat the step after a crash.
         await session.checkpoint()
         return FlowResult()

@@ -19,10 +19,13 @@ struct ReturnedCaller {
             }
         }
         await line.say(SpokenText.interruptionApology)
+        // Another person may have answered.
+        if session.state.recording == .off { session.state.hasHeardNotice = nil }
         if session.state.recording == .on, session.state.task != .notice, session.state.task != .reception,
             try await !line.announce(SpokenText.recordingNotice)
         {
             session.state.recording = .off
+            session.state.hasHeardNotice = false
         }
         try await line.finishSpeaking()
     }

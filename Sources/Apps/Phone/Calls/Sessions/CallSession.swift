@@ -68,6 +68,11 @@ actor CallSession {
 
     /// The provider that transcribes the call while it is with an agent.
     var transcriptionProvider: String? {
+        state.recording == .on || state.hasHeardNotice == true ? wantedTranscriber : nil
+    }
+
+    /// The same, whether or not the customer has been told.
+    var wantedTranscriber: String? {
         guard [.on, .off].contains(state.recording), state.transcribes != false else { return nil }
         return queueSettings?.transcriptionProvider ?? (state.transcribes == true ? stored.speech.provider : nil)
     }
@@ -167,6 +172,7 @@ actor CallSession {
             try await parties.connectAll(in: self)
             CampaignTracker.noteProgress(in: self)
             await referral.report(in: self)
+            CallRecorder.announceTranscript(in: self)
             try await CallMedia.apply(in: self)
         } catch {
             exchange.report("a call could not be changed in Asterisk", error)
