@@ -298,12 +298,7 @@ struct VisitorThread: Sendable {
             request.skills = target.skills.map { SkillRequest($0) }
         }
         request.customer = details.email?.trimmed.map { NewConversation.Contact(email: $0) }
-        // These names choose the agent's script, the CRM record or the route, or vouch for the visitor.
-        var attributes = (details.attributes ?? [:]).filter {
-            !["script", LanguageRouting.attribute, Authentication.attribute].contains($0.key)
-                && !$0.key.hasPrefix("crm")
-                && Referral.Attribute(rawValue: $0.key) == nil
-        }
+        var attributes = (details.attributes ?? [:]).filter { !ReservedAttributes.contain($0.key) }
         for (name, value) in referral?.attributes ?? [:] { attributes[name.rawValue] = value }
         attributes["channel"] = WebChat.channel
         attributes["deployment"] = session.deployment
