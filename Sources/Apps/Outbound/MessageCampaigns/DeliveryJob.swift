@@ -167,9 +167,9 @@ struct DeliveryJob: Sendable {
             ofSingleMessageIn: parcel.divisions ?? [attempt.division].compactMap(\.self), adding: parcel.lists,
             ignoring: parcel.ignoredLists ?? [])
         do {
-            return try await ledger.clear(
-                attempt, for: candidate,
-                through: ledger.stores.gate(on: attempt.channel, lists: lists, times: parcel.times))
+            var gate = try await ledger.stores.gate(on: attempt.channel, lists: lists, times: parcel.times)
+            if parcel.keepsToDaytime == true { gate.times = .daytime }
+            return try await ledger.clear(attempt, for: candidate, through: gate)
         } catch let failure as ProviderFailure {
             return .wait(until: services.now, .withdrawn, "\(failure)")
         } catch let problem as Problem where problem.status == 409 {

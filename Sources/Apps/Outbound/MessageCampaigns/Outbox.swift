@@ -21,6 +21,8 @@ struct Outbox: Sendable {
         var divisions: [String]?
         var times: String?
         var timeZone: String?
+        /// Whether it waits for the recipient's daytime.
+        var keepsToDaytime: Bool?
         /// See `Gate.isMarketing`.
         var isMarketing: Bool?
     }

@@ -10,11 +10,19 @@ import Localization
 package struct SystemMessages: Sendable {
     package struct Message: Sendable {
         fileprivate let attempt: NewAttempt
-        fileprivate let parcel: Outbox.Parcel
+        fileprivate var parcel: Outbox.Parcel
 
         /// The id of its attempt.
         package var id: String { attempt.id }
         package var address: String { parcel.notice.to }
+
+        /// Makes an SMS wait for the recipient's daytime.
+        /// - Parameter zone: applies unless all zones of the number share a daytime.
+        package mutating func keepToDaytime(otherwiseIn zone: TimeZone, now: Date) {
+            guard !address.contains("@") else { return }
+            parcel.keepsToDaytime = true
+            if !CallableTimes.hasDaytime(address, now: now) { parcel.timeZone = zone.identifier }
+        }
     }
 
     private static let lifetime: TimeInterval = 3 * 86_400

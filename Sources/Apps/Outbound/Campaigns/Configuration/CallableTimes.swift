@@ -1,5 +1,6 @@
 import AppCore
 import Foundation
+import PhoneZones
 import JSONDocuments
 
 /// The local times at which people may be contacted.
@@ -108,6 +109,12 @@ package struct CallableTimes: ConfigurationKind {
     func overlap(in zones: [TimeZone], from now: Date) -> Bool {
         Self(name: name, windows: windows, closedDates: [], zonesByNumber: [], division: division)
             .opening(from: now, in: zones) != nil
+    }
+
+    /// Whether a phone number's time zones are known, and share a part of ``daytime``.
+    package static func hasDaytime(_ number: String, now: Date) -> Bool {
+        let zones = PhoneZones.names(of: number).compactMap(TimeZone.init(identifier:))
+        return !zones.isEmpty && daytime.overlap(in: zones, from: now)
     }
 
     /// Returns `now` if it is callable in all zones, and otherwise the time at which to look again.

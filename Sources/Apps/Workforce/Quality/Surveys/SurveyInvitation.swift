@@ -13,6 +13,8 @@ import TandemSDK
 /// The message with a survey's link, or the reason why there is none. Only the link's hash is stored.
 struct SurveyInvitation {
     static let linkName = "surveyUrl"
+    /// A customer who has begun a conversation within this time is taken to be awake.
+    private static let awakeSeconds: TimeInterval = 3_600
 
     private let settings: QualityPolicy.Survey
     private let interaction: QualityInteraction
@@ -81,6 +83,18 @@ struct SurveyInvitation {
         } catch let failure as ContactTemplate.Failure {
             omission = "\(failure)"
         }
+        try await waitIfAsleep()
+    }
+
+    /// Written work can end at any hour, long after the customer has written.
+    private mutating func waitIfAsleep() async throws {
+        let now = stores.services.now
+        let isLive = ["voice", "callback", "chat"].contains(interaction.mediaType)
+        let lastSeen = isLive ? interaction.endedAt : interaction.startedAt
+        guard now.timeIntervalSince(lastSeen) > Self.awakeSeconds || (!isLive && interaction.direction == "outbound")
+        else { return }
+        let zone = try await stores.services.timeZone(preferring: nil)
+        message?.keepToDaytime(otherwiseIn: zone, now: now)
     }
 
     private func standard(in language: LanguageTag) -> NoticeContent {
