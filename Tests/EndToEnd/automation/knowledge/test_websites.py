@@ -311,3 +311,14 @@ def test_meaning_that_only_looks_convey_is_kept(pages, base):
     assert pages.articles()["Gifts"] == (
         "Wrapping costs £12¹.\n\n| Plan | Wrapping |\n| --- | --- |\n| Basic | No |\n| Plus | Yes |\n| Gold | Free |"
     )
+
+
+def test_a_deleted_article_is_not_published_again_when_its_page_changes(centre, pages, base):
+    pages.follow(base)
+    centre.admin.delete(f"/knowledge-bases/{base}/articles/returns")
+    pages.pages["/help/returns"] = html("Returns", "<p>Refunds take 30 days from now on.</p>")
+
+    for _ in range(2):
+        pages.check()
+
+        assert "Returns" not in pages.articles() and list(pages.articles("draft")) == ["Returns"]

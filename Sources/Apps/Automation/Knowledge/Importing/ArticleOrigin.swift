@@ -42,10 +42,10 @@ package struct ArticleOrigin: Codable, Equatable {
     static func digest(of text: String...) -> String { String(StableHash.of(text.joined(separator: "\n")), radix: 36) }
 
     /// Decides what the section's present text does to the article. An author's text and withdrawal both stand.
-    /// - Parameter stored: nil if an author has deleted the article.
+    /// - Parameter stored: nil for a new section, whose `digest` is empty, or if an author has deleted the article.
     package func update(to new: String, stored: Version?, publishes: Bool) -> Update {
         let isChanged = new != digest
-        guard let stored else { return !isChanged ? .keep : publishes ? .publish : .draft }
+        guard let stored else { return !isChanged ? .keep : !publishes ? .draft : digest.isEmpty ? .publish : .propose }
         let isEdited = stored.digest != new && stored.digest != digest || isProposed && (stored.isDraft || isGone)
         if stored.isWithdrawn, !isGone { return isEdited ? .keep : .refresh }
         if isEdited { return isChanged || stored.isWithdrawn ? .propose : .keep }
