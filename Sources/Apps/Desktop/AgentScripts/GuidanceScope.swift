@@ -55,6 +55,14 @@ struct GuidanceScope: Sendable {
 
     func text(_ source: String) throws -> String { TextTemplate.text(of: try value(source)) }
 
+    /// Returns a text that the agent reads.
+    func sentence(_ source: String) throws -> String {
+        let template = try TextTemplate(source)
+        let numbers = ReadableNumber(language: nil)
+        return try (try? template.render(scope, numbers: numbers))
+            ?? template.render(filling(template.references), numbers: numbers)
+    }
+
     func isTrue(_ source: String) throws -> Bool {
         let expression = try CELExpression(source)
         return try (try? expression.isTrue(scope)) ?? expression.isTrue(filling(expression.references))

@@ -43,7 +43,8 @@ struct ScreenPop: ConfigurationKind {
     func details(_ scope: GuidanceScope) -> [ScreenPopDetail] {
         details.map {
             ScreenPopDetail(
-                label: $0.label, value: String(((try? scope.text($0.value)) ?? "").prefix(ScreenPopDetail.valueLimit)))
+                label: $0.label,
+                value: String(((try? scope.sentence($0.value)) ?? "").prefix(ScreenPopDetail.valueLimit)))
         }.filter { !$0.value.isEmpty }
     }
 }

@@ -28,7 +28,7 @@ struct ScriptView: APIModel {
                 options: block.options, required: block.required, sensitive: block.sensitive, page: block.page)
             switch block.type {
             case .text, .notice, .data:
-                do { view.text = try scope.text(block.text ?? "") } catch {
+                do { view.text = try scope.sentence(block.text ?? "") } catch {
                     view.error = "This text cannot be shown: \(error)."
                 }
             case .link:

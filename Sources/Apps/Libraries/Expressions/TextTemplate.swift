@@ -60,12 +60,21 @@ package struct TextTemplate: Sendable {
     package func render(
         _ scope: ExpressionScope, for destination: Destination = .text
     ) throws(ExpressionError) -> String {
-        try render(scope, into: TemplateOutput(destination)) { $0 }
+        try render(scope, into: TemplateOutput(destination)) { value, _ in value }
     }
 
     /// Renders for another language, such as a CRM's queries. `escape` returns the text that stands for a value.
     package func render(_ scope: ExpressionScope, escape: (JSONValue) -> String) throws(ExpressionError) -> String {
-        try render(scope, into: TemplateOutput(.text)) { .text(escape($0)) }
+        try render(scope, into: TemplateOutput(.text)) { value, _ in .text(escape(value)) }
+    }
+
+    /// Renders a text that a person reads or hears.
+    package func render(_ scope: ExpressionScope, numbers: ReadableNumber) throws(ExpressionError) -> String {
+        try render(scope, into: TemplateOutput(.text)) { value, index in
+            guard value.number != nil else { return value }
+            return .text(
+                numbers.text(of: value, after: literals[...index].joined(separator: "0"), before: literals[index + 1]))
+        }
     }
 
     /// Renders as text, except that a template that is exactly one placeholder keeps the type of its value.
@@ -75,14 +84,15 @@ package struct TextTemplate: Sendable {
     }
 
     private func render(
-        _ scope: ExpressionScope, into empty: TemplateOutput, transform: (JSONValue) -> JSONValue
+        _ scope: ExpressionScope, into empty: TemplateOutput, transform: (JSONValue, _ index: Int) -> JSONValue
     ) throws(ExpressionError) -> String {
         var output = empty
         var evaluator = Evaluator(scope)
         try output.append(literal: prefix)
-        for (placeholder, literal) in zip(placeholders, literals.dropFirst()) {
-            try output.append(transform(Self.value(of: placeholder, &evaluator)), at: placeholder.node.position)
-            try output.append(literal: literal)
+        for (index, placeholder) in placeholders.enumerated() {
+            let value = try Self.value(of: placeholder, &evaluator)
+            try output.append(transform(value, index), at: placeholder.node.position)
+            try output.append(literal: literals[index + 1])
         }
         return try output.finish()
     }

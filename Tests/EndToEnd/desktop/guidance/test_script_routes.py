@@ -183,3 +183,9 @@ def test_a_visitor_chooses_neither_script_nor_record(centre):
         "matches": [],
         "openOnAccept": False,
     }
+
+
+def test_a_computed_amount_is_shown_in_cents(centre):
+    handling = Handling(centre, page("start", text("Refund {{19.9 * 3.0}} EUR of €{{99.9}}")))
+
+    assert "Refund 59.70 EUR of €99.90" in str(handling.guidance())

@@ -86,12 +86,17 @@ extension Turn {
             if let items = value.list { return .list(try items.map(fill)) }
             if let members = value.members { return .object(try members.map { .init($0.name, try fill($0.value)) }) }
             guard let source = value.text, let template = step.templates[source] else { return value }
+            let isMessage = step.sources.allSatisfy { $0.text != source || $0.field.isTranslatable }
+            func render(_ scope: ExpressionScope) throws -> JSONValue {
+                guard isMessage else { return try template.value(scope) }
+                return .text(try template.render(scope, numbers: ReadableNumber(language: language?.text)))
+            }
             let result: JSONValue
-            do { result = try template.value(scope) } catch {
+            do { result = try render(scope) } catch {
                 // A field that is missing for want of a proof must not fail the flow.
                 let gaps = withheldPaths(below: path, of: step)
                 guard !gaps.isEmpty else { throw error }
-                result = try template.value(self.scope(for: path, of: step, withNullAt: gaps))
+                result = try render(self.scope(for: path, of: step, withNullAt: gaps))
             }
             bytes += result.encoded.count
             guard bytes <= FlowLimits.stateBytes else {

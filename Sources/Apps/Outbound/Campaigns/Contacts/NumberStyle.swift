@@ -1,12 +1,10 @@
+import Expressions
 import Foundation
 import Localization
 import PhoneNumbers
 
 /// The way in which one recipient reads the values of a list's number columns.
 package struct NumberStyle: Sendable {
-    /// With these marks an SMS would need Unicode, and so twice as many parts.
-    private static let plainMarks: [Character: Character] = ["\u{A0}": " ", "\u{202F}": " ", "’": "'", "−": "-"]
-
     let columns: [String]
     /// That of the text. Without it, the country's usual language applies.
     package var language: LanguageTag?
@@ -21,19 +19,15 @@ package struct NumberStyle: Sendable {
     /// Keeps the written decimals. A whole number stays as it is, because it can be a year or an order's number.
     func text(of stored: String) -> String {
         guard let point = stored.firstIndex(of: "."), stored.allSatisfy({ $0.isNumber || ".-".contains($0) }),
-            let number = Decimal(string: stored), let locale
+            let number = Decimal(string: stored), let writer
         else { return stored }
-        let style = Decimal.FormatStyle(locale: locale).precision(.fractionLength(stored[point...].count - 1))
-        return String(number.formatted(style).map { Self.plainMarks[$0] ?? $0 })
+        return writer.text(of: number, decimals: stored[point...].count - 1)
     }
 
     /// A country refines only its own language: an English voice would misread a German amount.
-    private var locale: Locale? {
+    private var writer: ReadableNumber? {
         let usual = country.map { Locale.Language(identifier: "und-\($0)").maximalIdentifier }
         let isUsual = language.map { usual?.hasPrefix("\($0)-") == true } ?? true
-        guard let identifier = isUsual ? usual : language?.text else { return nil }
-        var components = Locale.Components(identifier: identifier)
-        components.numberingSystem = "latn"
-        return Locale(components: components)
+        return (isUsual ? usual : language?.text).map { ReadableNumber(language: $0) }
     }
 }
