@@ -52,7 +52,9 @@ package struct Bot: DraftedKind {
             standard: .number(defaultThreshold)),
         "retries": FieldRule(.integer(0...5), note: "How often to ask again before handing over.", standard: 1),
         "confirms": FieldRule(
-            note: "Reads a task's values back before it is carried out. The editor turns it on for a new bot."),
+            note:
+                "Reads a task's values back before it is carried out. By default only if its path changes another system."
+        ),
         "recognition": FieldRule(
             note: "A language model reads descriptions, and falls back on the examples. Dialogflow and Lex conduct "
                 + "the whole dialog.", standard: "examples"),
@@ -113,11 +115,6 @@ package struct Bot: DraftedKind {
     var sensitiveFormats: [String] { Set(slots.filter(\.sensitive).flatMap(\.formats)).sorted() }
 
     subscript(intent id: String?) -> BotIntent? { intents.first { $0.id == id } }
-
-    /// Whether the customer confirms the intent before a flow carries it out.
-    func isConfirmed(_ intent: BotIntent) -> Bool {
-        intent.confirmation != nil || intent.confirms ?? (confirms == true)
-    }
 
     package var newValues: [String] {
         intents.enumerated().flatMap { index, intent in

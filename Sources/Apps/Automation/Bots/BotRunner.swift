@@ -121,7 +121,6 @@ package struct BotRunner: Sendable {
         guard let bot = try await bots.document(id, usableIn: division) else { return nil }
         var target = FlowTarget(division: bot.division)
         target.intents = bot.intentIDs
-        target.unconfirmedIntents = bot.service != nil ? [] : bot.intents.filter { !bot.isConfirmed($0) }.map(\.id)
         target.isExternal = bot.recognition != .examples || bot.provider != nil
         target.outputs =
             BotCheck.reservedNames.map { .init($0, type: "string") }

@@ -46,7 +46,7 @@ package struct FlowLookups: Sendable {
             case .queue(let query):
                 return try await status(query, division: division, cluster, isRehearsal: rehearsalTime != nil)
             case .dataAction(let id, let inputs): return try await run(id, inputs: inputs, division: division)
-            case .bot(let request): return try await bots.respond(to: request, division: division, caller: caller)
+            case .bot(let request): return try await respond(to: request, division: division, caller: caller)
             case .knowledge(let request): return try await search(request, division: division, caller: caller)
             case .table(let id, let version, let inputs):
                 let body: JSONValue = ["inputs": inputs, "test": .flag(rehearsalTime != nil)]
@@ -62,6 +62,18 @@ package struct FlowLookups: Sendable {
             return .failure(
                 inputs.isEmpty ? problem.detail : "Missing or invalid inputs: \(inputs.joined(separator: ", ")).")
         }
+    }
+
+    private func respond(to given: BotRequest, division: String?, caller: BotCaller?) async throws -> FlowResult {
+        let unasked = given.unaskedActions ?? [:]
+        var changing: Set<String> = []
+        for id in Set(unasked.values.joined())
+        where try await actions.contract(of: id, from: division)?.isSafeToRepeat == false {
+            changing.insert(id)
+        }
+        var request = given
+        request.changingTasks = unasked.filter { !changing.isDisjoint(with: $0.value) }.keys.sorted()
+        return try await bots.respond(to: request, division: division, caller: caller)
     }
 
     private func search(_ request: KnowledgeRequest, division: String?, caller: BotCaller?) async throws -> FlowResult {

@@ -101,7 +101,6 @@ struct FlowTargets {
     private func action(_ id: String, from division: String?) async throws -> FlowTarget? {
         guard let contract = try await review.lookups.actions.contract(of: id, from: division) else { return nil }
         var target = FlowTarget(division: division)
-        target.isSafeToRepeat = contract.isSafeToRepeat
         target.inputs = contract.inputs.map { .init($0.name, type: $0.type.rawValue, isRequired: $0.isRequired) }
         target.outputs = contract.outputs.map { .init($0.name, type: $0.type.rawValue, isSensitive: $0.isSensitive) }
         return target

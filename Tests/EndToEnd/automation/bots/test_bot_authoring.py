@@ -247,17 +247,19 @@ def test_an_unmatched_opening_message_is_proposed(centre, knowledge):
     assert proposal["sentences"] == [{"text": question, "count": 1}]
 
 
-def test_a_flow_warns_of_an_unsafe_action_without_a_confirmation(knowledge, author, crm):
+def test_a_task_that_changes_another_system_is_read_back_unless_the_author_has_chosen(knowledge, crm):
     action = step("act", "dataAction", action=crm.case_action(), inputs={"contactId": "1", "subject": "x"}, next="bot")
     action |= {"failure": "agent"}
 
-    def findings(*path, **fields):
-        steps = knowledge.steps(knowledge.bot(**fields), *path, tasks=[{"intent": "balance", "next": path[0]["id"]}])
-        found = author.api.post("/flow-checks", {"document": author.document(steps=steps)})["findings"]
-        return [(finding["severity"], finding["code"], finding["pointer"]) for finding in found]
+    def answer(*path, **fields):
+        tasks = [{"intent": "balance", "next": path[0]["id"]}]
+        chat = knowledge.chat(knowledge.flow(knowledge.bot(**fields), *path, tasks=tasks), "What is my balance?")
+        return chat, chat.say("AC-123456")
 
-    assert findings(step("say", "say", text="One moment."), action) == [
-        ("warning", "unconfirmed", "/steps/0/tasks/0/intent")
-    ]
-    assert findings(action, confirms=True) == []
-    assert findings(step("sure", "ask", text="Sure?", answer="yesNo", saveAs="sure", invalid="agent"), action) == []
+    chat, [question] = answer(step("say", "say", text="One moment."), action)
+    assert question.endswith("Shall I go ahead?") and not crm.requests
+    assert chat.say("Yes")[0] == "One moment."
+    until(lambda: crm.requests, "the action")
+    assert answer(step("say", "say", text="One moment."), action, confirms=False)[1][0] == "One moment."
+    sure = step("sure", "ask", text="Sure?", answer="yesNo", saveAs="sure", invalid="agent")
+    assert answer(sure, action)[1] == ["Sure?"]

@@ -121,10 +121,10 @@ extension DialogTurn {
         return Self.changing.union(Self.incidental).union(names).isSuperset(of: Words.roots(of: text))
     }
 
-    /// Handles "no" at a confirmation. A bot that does not have `confirms` cancels the task.
+    /// Handles "no" at a confirmation. A task that is not read back is cancelled.
     mutating func decline(_ intent: BotIntent) {
         let isFinal = dialog.isCorrecting == true || remark.hasThanks
-        guard intent.confirms ?? bot.confirms == true, !isFinal, !intent.slots.isEmpty,
+        guard readsBack(intent), !isFinal, !intent.slots.isEmpty,
             let question = bot.texts.whatToChange
         else {
             drop()

@@ -26,7 +26,7 @@ extension DialogTurn {
             !isAccepted(try await understanding.recognize(correction.value, for: bot, in: dialog, context))
         else { return false }
         guard meant.count == 1 else {
-            guard awaited == nil, bot.isConfirmed(intent), let question = bot.texts.whatToChange else { return false }
+            guard awaited == nil, isConfirmed(intent), let question = bot.texts.whatToChange else { return false }
             askWhatToChange(in: intent, question)
             return true
         }

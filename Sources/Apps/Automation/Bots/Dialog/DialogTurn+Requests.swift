@@ -84,7 +84,7 @@ extension DialogTurn {
     private func isRisky(_ guess: Dialog.Task?, in message: String) -> Bool {
         guard let confidence = guess?.confidence, confidence >= bot.threshold, bot.recognition != .engine,
             let intent = bot[intent: guess?.intent], intent.id != dialog.open.last?.intent, mayAct(intent),
-            intent.confirms != false, !bot.isConfirmed(intent)
+            intent.confirms != false, !isConfirmed(intent)
         else { return false }
         let said = SaidReader(message, in: context)
         let values = intent.slots.flatMap { said.mentions($0.kind, isAsked: false) }.map(said.words)

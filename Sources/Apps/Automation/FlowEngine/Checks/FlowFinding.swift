@@ -5,7 +5,7 @@ package struct FlowFinding: Sendable {
     package enum Code: String, Sendable, CaseIterable {
         case yaml, schema, expression, unknownVariable, unsetVariable, unknownStep, missingPath, unreachable, loop
         case slowLoop, recursion, unknownReference, unpublished, division, contract, unstaffedSkill, sensitive
-        case testFailed, testSkipped, unknownAgent, ineffective, unconfirmed
+        case testFailed, testSkipped, unknownAgent, ineffective
         /// An expression that always fails or has only one result, or a value that its field cannot take.
         case type
         /// A mistake of type that affects only some evaluations.
@@ -40,7 +40,7 @@ package struct FlowFinding: Sendable {
 
     package var isError: Bool {
         !isTolerated
-            && ![.unsetVariable, .slowLoop, .unstaffedSkill, .testSkipped, .doubtfulType, .ineffective, .unconfirmed]
+            && ![.unsetVariable, .slowLoop, .unstaffedSkill, .testSkipped, .doubtfulType, .ineffective]
                 .contains(code)
     }
 

@@ -62,10 +62,6 @@ package struct FlowTarget: Sendable {
     package var outputs: [Field]?
     /// For a bot, the ids of its intents.
     package var intents: [String]?
-    /// For a bot, those that the customer does not confirm.
-    package var unconfirmedIntents: [String] = []
-    /// For a data action.
-    package var isSafeToRepeat = true
     /// For a bot, whether it sends messages to another engine or to a language model.
     package var isExternal = false
     /// For a queue, the level of each skill by member.

@@ -13,6 +13,10 @@ package struct BotRequest: Codable, Sendable {
     package var question: String?
     /// The intents for which the flow has a path.
     package var tasks: [String] = []
+    /// For each of those, the data actions that its path can run without asking the customer.
+    package var unaskedActions: [String: [String]]?
+    /// The tasks with such an action that is not safe to repeat.
+    package var changingTasks: [String]?
     /// Slot values that the flow already has.
     package var slots: [String: String] = [:]
     /// The bot's state after its previous turn.

@@ -91,7 +91,6 @@ enum BotStep: StepKind {
         for (index, intent) in intents.enumerated() where !intent.isEmpty {
             let path = "tasks/\(index)/intent"
             if intents[..<index].contains(intent) { checker.report(.schema, step, path, "occurs twice") }
-            checkConfirmation(of: intent, at: index, step, &checker)
             for (_, bot) in step.references {
                 guard let known = checker.targets[bot]?.intents, !known.contains(intent) else { continue }
                 let hint = Spelling.hint(for: intent, among: known)
@@ -100,24 +99,19 @@ enum BotStep: StepKind {
         }
     }
 
-    /// Warns if a task's path reaches an action that changes something, and neither the bot nor the flow asks before.
-    private static func checkConfirmation(of intent: String, at index: Int, _ step: Step, _ checker: inout FlowChecker)
-    {
-        let bots = step.references.map(\.reference)
-        guard let bot = bots.first(where: { checker.targets[$0]?.unconfirmedIntents.contains(intent) == true }) else {
-            return
-        }
+    /// Returns the data actions that a task's path reaches before the flow asks anything, with all of its called flows'.
+    private static func actions(ofTask index: Int, _ step: Step, _ turn: Turn) -> [String] {
+        let flow = turn.program.flows[FlowVersion(turn.state.place)]
         var pending = [step.exit("tasks/\(index)/next")?.target].compactMap(\.self)
         var reached = Set(pending)
+        var references: [FlowReference] = []
         while let id = pending.popLast() {
-            guard let next = checker.flow[id], next.kind.info.awaits != .message else { continue }
-            if let action = next.subject, checker.targets[action]?.isSafeToRepeat == false {
-                let detail =
-                    "runs the \(action.label), which is not safe to repeat, without a confirmation; set confirms in the \(bot.label)"
-                return checker.report(.unconfirmed, step, "tasks/\(index)/intent", detail)
-            }
+            guard let next = flow?[id], next.kind.info.awaits != .message else { continue }
+            let called = turn.program.callLevels(from: next).joined().compactMap(turn.program.called)
+            references += next.references.map(\.reference) + called.flatMap(\.flow.references)
             pending += next.exits.map(\.target).filter { reached.insert($0).inserted }
         }
+        return Set(references.filter { $0.kind == .actions }.map(\.id)).sorted()
     }
 
     private static func intents(of step: Step) -> [String] {
@@ -131,6 +125,8 @@ enum BotStep: StepKind {
         request.flow = turn.state.place.flow
         request.step = step.id
         request.tasks = intents(of: step)
+        request.unaskedActions = Dictionary(
+            request.tasks.enumerated().map { ($1, actions(ofTask: $0, step, turn)) }, uniquingKeysWith: +)
         request.dialog = turn.state.frame.dialogs[step.id]?.text
         request.message = message
         request.now = turn.now
