@@ -314,7 +314,7 @@ let package = Package(
         library("Apps/Workforce", "Planning", ["Primitives", "TextFiles"]),
         feature("Workforce", "Workforce", ["Accounts", "Alerts", "Imports", "Planning", "WhatIf"]),
         feature("Workforce", "Coaching", ["Accounts", "Imports", "MessageStore", "Workforce"]),
-        program("Apps", "tandem-apps", ["AllFeatures", "TableFiles", arguments, lifecycle, logging]),
+        program("Apps", "tandem-apps", ["AllFeatures", "ServerRuntime", "TableFiles", arguments, lifecycle, logging]),
         // These let Scripts/build compile several programs in one parallel build.
         .target(name: "Servers", dependencies: ["tandem-node", "tandem-apps", "tandemctl"], path: "Scripts/Servers"),
         .target(name: "Programs", dependencies: ["Servers", "tandem-lab"], path: "Scripts/Programs"),

@@ -308,7 +308,7 @@ enum ImportTable {
         "tandem-apps": Row(
             19,
             "AllFeatures AppCore ArgumentParser Asterisk Bots ChildProcesses DocumentText Foundation Imports"
-                + " JSONDocuments MessageStore"
+                + " JSONDocuments MessageStore ServerRuntime"
                 + " LanguageModels Logging MailFormat Pacing Planning Primitives ServiceLifecycle TableFiles"
                 + " Accounts RoutingScores Sentiment Tables TextAnalysis TextFiles Workforce YAMLDocuments"),
         "tandem-lab": Row(

@@ -5,6 +5,7 @@ import ArgumentParser
 import Asterisk
 import Foundation
 import Logging
+import ServerRuntime
 import ServiceLifecycle
 
 @main
@@ -52,6 +53,7 @@ struct TandemApps: AsyncParsableCommand {
         guard recover != nil || !clearSecondFactor else {
             throw ValidationError("--clear-second-factor needs '--recover <username>'")
         }
+        defer { ExitHandlers.skip() }
         do {
             let settings = try SettingsFile.read(config)
             if let recover {

@@ -26,6 +26,7 @@ struct TandemNode: AsyncParsableCommand {
     var testClock = false
 
     func run() async throws {
+        defer { ExitHandlers.skip() }
         do { try await start() } catch let failure as Failure {
             FileHandle.standardError.write(Data("tandem-node: \(failure)\n".utf8))
             throw ExitCode(failure.code)

@@ -50,6 +50,10 @@ class Postgres:
         finally:
             shutil.rmtree(self._directory)
 
+    @property
+    def pid(self) -> int:
+        return self._server.pid
+
     def _start(self) -> None:
         options = ["-D", "data", "-h", self._host, "-p", str(self._port), "-k", ""]
         log = self._directory / "postgres.log"
