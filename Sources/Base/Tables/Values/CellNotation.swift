@@ -11,6 +11,8 @@ public struct CellNotation: Codable, Equatable, Sendable {
     public var durationUnit: Double?
     /// Whether the column has dates in both orders, so that points do not imply that the day is first.
     public var hasMixedDates: Bool?
+    /// Whether a spreadsheet may have swapped the day and month of the dates that it has recognized.
+    var mayHaveSwappedDates: Bool?
     /// Whether the column holds numbers or addresses, among which `NA` is no country or region.
     var hasNoWords: Bool?
     /// Whether the column holds ids that were saved as quantities, so that `10001.0` is 10001.
@@ -76,6 +78,12 @@ public struct CellNotation: Codable, Equatable, Sendable {
 
     public func date(_ cell: TableCell) throws(CellProblem) -> WrittenDate? {
         guard let text = try filled(cell).map(Folding.fold) else { return nil }
+        // A recognized date is read from a workbook as ISO text.
+        if mayHaveSwappedDates == true, text.utf8.prefix(4).allSatisfy(\.isDigit),
+            let date = WrittenDate(text, order: .yearFirst), date.day <= 12, date.day != date.month
+        {
+            throw .swappedDate
+        }
         if let dateOrder, let date = WrittenDate(text, order: dateOrder) { return date }
         let readings = WrittenDate.readings(of: text)
         if readings.isEmpty {

@@ -23,6 +23,8 @@ public struct CellProblem: Error, Equatable, Sendable, CustomStringConvertible {
         .ambiguousNumber, "is ambiguous: it can be a fraction or have a thousands separator; choose a decimal mark")
     static let ambiguousDate = CellProblem(
         .ambiguousDate, "can have the day or the month first; choose a date order, or write it like 2027-02-03")
+    static let swappedDate = CellProblem(
+        .invalid, "may have day and month swapped, as other dates of its column are text; enter them all again")
     static let ambiguousDuration = CellProblem(
         .ambiguousDuration, "can be minutes and seconds or hours and minutes; choose one, or write it like 00:05:10")
 }

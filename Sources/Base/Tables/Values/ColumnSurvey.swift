@@ -37,6 +37,7 @@ public struct ColumnSurvey: Sendable {
             decimalMark: marks.only, dateOrder: orders.only,
             durationFormat: hasSeconds && !hasZeroHours ? .minutesSeconds : nil)
         if hasIDWithZero, !hasFractions { notation.hasWholeIDs = true }
+        if mayHaveSwappedDates { notation.mayHaveSwappedDates = true }
         if orders.count > 1 { notation.hasMixedDates = true }
         if samples.contains(where: { $0.utf8.contains { $0.isDigit || $0 == 0x40 } }) { notation.hasNoWords = true }
         return notation

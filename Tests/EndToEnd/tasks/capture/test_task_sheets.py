@@ -1,6 +1,7 @@
 """Tasks from spreadsheets, with what those leave behind."""
 
 import json
+from datetime import date
 
 from support.api import refused
 from support.sheets import assert_refused, imported, outcomes, saved_table, warning_lines, workbook
@@ -83,3 +84,14 @@ def test_a_workbook_keeps_its_types_and_its_failed_rows_fail_again_until_correct
     assert work.listed()[0]["attributes"] == {"amount": 1.042, "urgent": True, "account": "4021230000001"}
     failed = work.source.request("GET", f"{path}/failed-rows").content
     assert [(task["name"], task["state"]) for task in capture.batch(failed)] == [("B", "failed"), ("C", "failed")]
+
+
+def test_a_date_that_a_spreadsheet_may_have_swapped_is_reported(capture, work):
+    capture.save()
+    rows = [["name", "orderedOn"], ["A", date(2027, 3, 2)], ["B", "15/02/2027"], ["C", date(2027, 2, 2)]]
+
+    tasks = capture.batch(workbook(rows))
+
+    assert [task["state"] for task in tasks] == ["failed", "created", "created"]
+    assert "swapped" in tasks[0]["errors"][0]["detail"]
+    assert [work.read(task["item"])["attributes"]["orderedOn"] for task in tasks[1:]] == ["2027-02-15", "2027-02-02"]
