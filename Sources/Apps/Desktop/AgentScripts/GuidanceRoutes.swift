@@ -101,16 +101,22 @@ struct GuidanceRoutes: Sendable {
         let pop = try await screenPop(of: conversation)
         guard chosen != nil || pop != nil else { return (guidance, nil) }
 
-        let scope = try await scope(of: conversation, for: user).setting(
-            "attributes", to: GuidanceScope.object(attributes))
+        func scope(withRecord: Bool) async throws -> GuidanceScope {
+            try await self.scope(of: conversation, withRecord: withRecord, for: user).setting(
+                "attributes", to: GuidanceScope.object(attributes))
+        }
+        // A screen pop shows the agent a claimed record, but a script would say it and write to it.
+        let isClaim = conversation.customerUnverified == true
+        var known = try await scope(withRecord: !isClaim || pop != nil)
         if let pop {
-            guidance.recordUrl = pop.url.flatMap(scope.url)
-            guidance.details = pop.details(scope)
+            guidance.recordUrl = pop.url.flatMap(known.url)
+            guidance.details = pop.details(known)
             guidance.openOnAccept = pop.openOnAccept
         }
         guard let chosen else { return (guidance, nil) }
+        if isClaim, pop != nil { known = try await scope(withRecord: false) }
         let stored = ScriptRun(
-            id: chosen.id, script: chosen.script, conversation: scope, agent: user.id, now: services.now, state: state)
+            id: chosen.id, script: chosen.script, conversation: known, agent: user.id, now: services.now, state: state)
         let run = try await payments.refresh(stored, in: conversation.id)
         guidance.script = ScriptView(run)
         return (guidance, run)
@@ -134,24 +140,28 @@ struct GuidanceRoutes: Sendable {
         return nil
     }
 
-    private func scope(of conversation: Conversation, for user: Principal) async throws -> GuidanceScope {
+    /// - Parameter withRecord: false gives `customer` only what the person gave.
+    private func scope(
+        of conversation: Conversation, withRecord: Bool, for user: Principal
+    ) async throws -> GuidanceScope {
         let cluster = services.cluster.client(for: user)
         let names = try await cluster.names(inConversation: conversation.id)
         var profile: Customer?
-        if conversation.customerId != nil {
+        if withRecord, conversation.customerId != nil {
             // Absent if the customer is being erased, or is unverified and belongs to another division.
             profile = try await cluster.ifPresent { try await $0.customer(ofConversation: conversation.id) }
         }
         let name = profile?.name ?? conversation.attributes["visitorName"]
+        let given = withRecord ? nil : conversation.customer
         return GuidanceScope(
             conversation: [
                 "id": conversation.id, "mediaType": conversation.mediaType, "direction": conversation.direction,
             ],
             queue: ["id": conversation.queue, "name": names.queues[conversation.queue]],
             customer: [
-                "id": conversation.customerId, "name": name, "segment": profile?.segment,
-                "email": profile?.emails?.first,
-                "phone": profile?.phones?.first,
+                "id": withRecord ? conversation.customerId : nil, "name": name, "segment": profile?.segment,
+                "email": profile?.emails?.first ?? given?["email"],
+                "phone": profile?.phones?.first ?? given?["phone"],
             ], agent: user, now: services.now)
     }
 

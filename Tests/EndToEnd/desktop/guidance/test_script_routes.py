@@ -189,3 +189,23 @@ def test_a_computed_amount_is_shown_in_cents(centre):
     handling = Handling(centre, page("start", text("Refund {{19.9 * 3.0}} EUR of €{{99.9}}")))
 
     assert "Refund 59.70 EUR of €99.90" in str(handling.guidance())
+
+
+def test_a_script_gets_a_claimed_customers_record_only_after_the_agents_confirmation(centre):
+    queue, email = centre.queue(), centre.email("maya")
+    maya = centre.customer("Maya Chen", emails=[email], segment="gold")
+    until(lambda: centre.admin.get("/customers", email=email)["items"], "the address to be known")
+    line = text("{{customer.id}}/{{customer.name}}/{{customer.segment}}/{{customer.email}}")
+    create_script(centre, page("start", line), queues=[queue])
+    create_pop(centre, centre.origin, queue, details=[{"label": "Proposed", "value": "{{customer.name}}"}])
+    agent = ready_agent(centre, "Ann Lee", queue)
+    claim = {"mediaType": "chat", "queue": queue, "customer": {"email": email}, "customerUnverified": True}
+    path = f"/conversations/{centre.integration.post('/conversations', claim)['id']}"
+    centre.accept(agent)
+
+    guidance = agent.api.get(f"{path}/guidance")
+    assert texts(guidance["script"]) == [f"///{email}"]
+    assert "Maya Chen" in str(guidance["details"])
+
+    agent.api.put(f"{path}/customer", {"customer": maya})
+    assert texts(agent.api.get(f"{path}/guidance")["script"]) == [f"{maya}/Maya Chen/gold/{email}"]
