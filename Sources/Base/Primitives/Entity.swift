@@ -235,6 +235,8 @@ public protocol Entity: Sendable {
     ///
     /// All entities that have values have equally many, and distinct keys even if their kinds differ.
     var sortValues: [Int64] { get }
+    /// The time of its creation, if lists of the newest entities include it. Otherwise nil, which saves index memory.
+    var listedCreation: Instant? { get }
     /// True for a kind whose timers can come due in great numbers. They fire at a limited rate, and so can be late.
     static var hasPacedTimers: Bool { get }
     /// Nil unless the state is large at present. Always nil for a kind that ``passivates``.
@@ -310,6 +312,7 @@ extension Entity {
     public var isGone: Bool { false }
     public var indexTerms: [IndexTerm] { [] }
     public var sortValues: [Int64] { [] }
+    public var listedCreation: Instant? { nil }
     public static var hasPacedTimers: Bool { false }
     public var largeState: LargeState? { nil }
     public var lifetime: Lifetime? { nil }

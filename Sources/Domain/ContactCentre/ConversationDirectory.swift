@@ -7,6 +7,8 @@ public struct ConversationDirectory: Sendable {
     /// The view is nil if no replica can read the conversation.
     public typealias Candidate = (key: String, view: ConversationView?)
 
+    private static let batchSize = 500
+
     private let system: TandemSystem
 
     public init(system: TandemSystem) { self.system = system }
@@ -33,6 +35,35 @@ public struct ConversationDirectory: Sendable {
             last = key
         }
         return views
+    }
+
+    /// Returns the first keys of conversations that have a customer: open ones, and then the newest. It reads none.
+    /// - Returns: also the number of all matches, which is exact up to ``RowList/rankedLimit``.
+    public func newestKeys(matching query: IndexQuery, limit: Int) async throws -> (keys: [String], total: Int) {
+        guard system.node.format >= .v26 else { return try await readNewestKeys(matching: query, limit: limit) }
+        var rows: [IndexRow] = []
+        while true {
+            let wanted = min(limit - rows.count, KeyList.limit)
+            let list = try await system.newest(
+                of: [.conversation, .workItem], matching: query, after: rows.last, limit: wanted)
+            rows += list.rows
+            if rows.count >= limit || list.rows.count < wanted { return (rows.map(\.key), Int(list.total)) }
+        }
+    }
+
+    /// Shards of an earlier format list only by key, so every match is read.
+    private func readNewestKeys(matching query: IndexQuery, limit: Int) async throws -> (keys: [String], total: Int) {
+        var all: [Candidate] = []
+        while all.count < RowList.rankedLimit {
+            let last = all.last.map { ConversationID($0.key) }
+            let batch = try await candidates(matching: query, limit: Self.batchSize, after: last)
+            all += batch
+            if batch.count < Self.batchSize { break }
+        }
+        let rows = all.map { key, view in
+            IndexRow(value: view.map { RowOrder.recency(created: $0.created, isOpen: $0.ended == nil) } ?? 0, key: key)
+        }
+        return (rows.sorted(by: RowOrder.byRecency.precedes).prefix(limit).map(\.key), all.count)
     }
 
     /// Returns the open conversations of a queue that started under a lease. The queue itself knows neither those in
@@ -64,7 +95,8 @@ public struct ConversationDirectory: Sendable {
         }
     }
 
-    private func read(_ keys: [String]) async throws -> [Candidate] {
+    /// Leaves out the conversations that no longer exist.
+    public func read(_ keys: [String]) async throws -> [Candidate] {
         var views: [String: Candidate] = [:]
         try await withThrowingTaskGroup(of: Candidate?.self) { group in
             for key in keys {

@@ -35,6 +35,8 @@ extension ConversationState {
 
     public var indexTerms: [IndexTerm] { conversationTerms + (listing(with: nil)?.terms ?? []) }
     public var sortValues: [Int64] { listing(with: nil)?.sortValues ?? [] }
+    /// Only a customer's history lists conversations by age.
+    public var listedCreation: Instant? { work?.identification.customer == nil ? nil : created }
 
     /// Nil unless it is a work item.
     package func listing(with item: WorkItemRecord?) -> WorkItemListing? {

@@ -38,6 +38,7 @@ public struct WorkItemState: Entity, Equatable {
         conversation.conversationTerms + (conversation.listing(with: item)?.terms ?? [])
     }
     public var sortValues: [Int64] { conversation.listing(with: item)?.sortValues ?? [] }
+    public var listedCreation: Instant? { conversation.listedCreation }
 
     public var view: WorkItemView? {
         guard let item, let work = conversation.work else { return nil }

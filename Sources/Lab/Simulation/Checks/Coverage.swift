@@ -118,6 +118,7 @@ struct Counted<E: Entity>: Entity {
     var isGone: Bool { state.isGone }
     var indexTerms: [IndexTerm] { state.indexTerms }
     var sortValues: [Int64] { state.sortValues }
+    var listedCreation: Instant? { state.listedCreation }
     var largeState: LargeState? { state.largeState }
     var lifetime: Lifetime? { state.lifetime }
     var idleDependencies: [EntityID]? { state.idleDependencies }

@@ -5,9 +5,7 @@ import Routing
 
 /// The other conversations and work items of a conversation's customer.
 enum CustomerHistoryRoute {
-    /// The index is ordered by id, so a page reads all of a customer's conversations, up to this many.
     private static let scanLimit = 5_000
-    private static let batch = 500
     private static let previewLength = 200
     private static let entry = Schema.object(
         "HistoryEntry",
@@ -19,7 +17,8 @@ enum CustomerHistoryRoute {
         [
             .required("names", .conversationNames),
             .required("total", .integer(0...Int64(scanLimit)), "The number of entries on all pages."),
-            .required("isComplete", .flag, "False if some are unreadable, or there are more than \(scanLimit)."),
+            .required(
+                "isComplete", .flag, "False if some of this page are unreadable, or there are more than \(scanLimit)."),
         ], to: .page(entry), as: "CustomerHistory")
 
     static let route = Route(
@@ -41,54 +40,56 @@ enum CustomerHistoryRoute {
         }
         let members = try await CustomerRoutes.group(access, request, services)?.members.map(\.id) ?? []
         try await services.accesses.note(.conversations, of: members, by: request, services)
-        var (views, isComplete) = try await conversations(of: members, for: request.principal, services)
-        views.removeAll { $0.id == access.conversation.view.id }
-        views.sort {
-            ($0.ended == nil ? 1 : 0, $0.created, $0.id.key) > ($1.ended == nil ? 1 : 0, $1.created, $1.id.key)
-        }
         let paging = Paging(request, standardLimit: 20)
         let start = paging.after.flatMap { Int($0) } ?? 0
+        let end = min(start + paging.limit, scanLimit)
+        let (keys, total) = try await keys(
+            of: members, besides: access.conversation.view, limit: end, for: request.principal, services)
+        let shown = Array(keys.dropFirst(start))
+        let candidates = try await ConversationDirectory(system: services.system).read(shown)
+        // The index has only hashes of the terms, and only the second in which an evicted conversation was created.
+        let views = candidates.compactMap(\.view).filter { belongs($0, to: members, for: request.principal) }.sorted {
+            ($0.ended == nil ? 1 : 0, $0.created, $0.id.key) > ($1.ended == nil ? 1 : 0, $1.created, $1.id.key)
+        }
+        let isComplete = total <= scanLimit && candidates.allSatisfy { $0.view != nil }
         var bodies: [ConversationBody] = []
         var items: [JSONValue] = []
-        for view in views.dropFirst(start).prefix(paging.limit) {
+        for view in views {
             let body = try await ConversationRoutes.body(of: view, services)
             bodies.append(body)
             items.append(
                 .fields(["conversation": body.body, "preview": try await preview(of: view, request, services)]))
         }
-        let end = start + items.count
+        let listed = min(total, scanLimit)
         return APIAnswer(
             200,
             .fields([
-                "items": .list(items), "nextCursor": end < views.count ? .text(String(end)) : nil,
-                "asOf": .time(began), "total": .integer(Int64(views.count)), "isComplete": .flag(isComplete),
+                "items": .list(items), "nextCursor": end < listed ? .text(String(end)) : nil,
+                "asOf": .time(began), "total": .integer(Int64(listed)), "isComplete": .flag(isComplete),
                 "names": DisplayNames(of: bodies).body(try await services.rules(), for: request.principal),
             ]))
     }
 
-    private static func conversations(
-        of customers: [CustomerID], for principal: Principal, _ services: APIServices
-    ) async throws -> (views: [ConversationView], isComplete: Bool) {
-        guard !customers.isEmpty else { return ([], true) }
+    /// Returns the first keys of the history, and the number of its entries.
+    private static func keys(
+        of customers: [CustomerID], besides current: ConversationView, limit: Int, for principal: Principal,
+        _ services: APIServices
+    ) async throws -> (keys: [String], total: Int) {
+        guard !customers.isEmpty else { return ([], 0) }
         var query = IndexQuery()
         query.require(anyOf: [.open, .ended])
         query.require(anyOf: customers.map(IndexTerm.customer))
         if let divisions = principal.divisions { query.require(anyOf: divisions.union([""]).map(IndexTerm.division)) }
         let directory = ConversationDirectory(system: services.system)
-        var views: [ConversationView] = []
-        var isReadable = true
-        var last: ConversationID?
-        for _ in 0..<scanLimit / batch {
-            let candidates = try await directory.candidates(matching: query, limit: batch, after: last)
-            isReadable = isReadable && candidates.allSatisfy { $0.view != nil }
-            views += candidates.compactMap(\.view).filter {
-                $0.work.identification.customer.map(customers.contains) == true
-                    && principal.sees(division: $0.work.division)
-            }
-            if candidates.count < batch { return (views, isReadable) }
-            last = candidates.last.map { ConversationID($0.key) }
-        }
-        return (views, false)
+        let (keys, total) = try await directory.newestKeys(matching: query, limit: limit + 1)
+        let own = belongs(current, to: customers, for: principal) ? 1 : 0
+        return (Array(keys.filter { $0 != current.id.key }.prefix(limit)), max(0, total - own))
+    }
+
+    private static func belongs(_ view: ConversationView, to customers: [CustomerID], for principal: Principal) -> Bool
+    {
+        view.work.identification.customer.map(customers.contains) == true
+            && principal.sees(division: view.work.division)
     }
 
     private static func preview(

@@ -137,6 +137,16 @@ public final class TandemSystem: DistributedActorSystem, Sendable {
         return try await node.rows(matching: terms, query, limit: limit, through: port)
     }
 
+    /// Lists, over all shards, the entities that have a `listedCreation`, in the order ``RowOrder/byRecency``.
+    /// - Parameter limit: from 1 to ``KeyList/limit``.
+    /// - Throws: ``FormatUnavailable`` below format 26; ``CallError`` when a shard does not answer.
+    public func newest(
+        of kinds: [EntityKind], matching terms: IndexQuery, after: IndexRow?, limit: Int
+    ) async throws -> RowList {
+        guard node.format >= .v26 else { throw FormatUnavailable(required: .v26, current: node.format) }
+        return try await node.newest(of: kinds, matching: terms, after: after, limit: limit, through: port)
+    }
+
     /// Sleeps on the node's clock.
     /// - Throws: `CancellationError` after the sleep, if the task was cancelled.
     public func sleep(for length: TimeSpan) async throws {

@@ -96,8 +96,19 @@ package struct StubTable {
     package func entities(matching query: IndexQuery, after: EntityID, limit: Int) -> [EntityID] {
         guard let clauses = Self.fingerprints(of: query) else { return [] }
         let created = Stub.seconds(query.createdFrom)
-        return entities(after: after, limit: limit, inPages: { $0.lastCreated >= created && $0.mayMatch(clauses) }) {
+        return stubs(after: after, limit: limit, inPages: { $0.lastCreated >= created && $0.mayMatch(clauses) }) {
             $0.created >= created && $0.matches(clauses)
+        }.map(\.entity)
+    }
+
+    /// Returns the first matching ended entities of a kind, with their values in ``RowOrder/byRecency``.
+    package func recencies(of kind: EntityKind, matching query: IndexQuery, limit: Int) -> [IndexRow] {
+        guard let clauses = Self.fingerprints(of: query) else { return [] }
+        return stubs(after: EntityID(kind, ""), limit: limit, inPages: { $0.mayMatch(clauses) }) {
+            !$0.isIdle && $0.matches(clauses)
+        }.map { stub in
+            let created = Instant(microseconds: Int64(stub.created) * 1_000_000)
+            return IndexRow(value: RowOrder.recency(created: created, isOpen: false), key: stub.entity.key)
         }
     }
 
@@ -113,8 +124,8 @@ package struct StubTable {
         guard let column = order.column.map({ Int($0) }) else {
             for kind in EntityKind.allCases {
                 let start = EntityID(kind, query.after?.key ?? "")
-                for entity in entities(after: start, limit: limit, inPages: mayMatch, where: matches) {
-                    order.insert(IndexRow(value: 0, key: entity.key), into: &rows, limit: limit)
+                for stub in stubs(after: start, limit: limit, inPages: mayMatch, where: matches) {
+                    order.insert(IndexRow(value: 0, key: stub.entity.key), into: &rows, limit: limit)
                 }
             }
             return
@@ -135,16 +146,16 @@ package struct StubTable {
         return query.clauses.filter { !$0.contains(.ended) }.map { $0.map(Stub.fingerprint) }
     }
 
-    private func entities(
+    private func stubs(
         after: EntityID, limit: Int, inPages mayMatch: (StubPage) -> Bool, where matches: (Stub) -> Bool
-    ) -> [EntityID] {
+    ) -> [Stub] {
         guard !pages.isEmpty else { return [] }
         let start = Stub.name(of: after) + [0]
-        var found: [EntityID] = []
+        var found: [Stub] = []
         for index in pageIndex(of: start)...pageIndex(of: [after.kind.rawValue + 1]) where mayMatch(pages[index]) {
             for stub in pages[index].stubs(from: start) {
                 guard found.count < limit, stub.name.first == after.kind.rawValue else { return found }
-                if matches(stub) { found.append(stub.entity) }
+                if matches(stub) { found.append(stub) }
             }
         }
         return found

@@ -20,6 +20,20 @@ extension ClusterNode {
         return RowList(merging: lists, order: query.order, limit: limit)
     }
 
+    func newest(
+        of kinds: [EntityKind], matching terms: IndexQuery, after: IndexRow?, limit: Int, through port: any CallPort
+    ) async throws -> RowList {
+        var query = RowQuery()
+        query.order = .byRecency
+        query.after = after
+        let request = KeyList.Request(limit: limit, query: terms, rows: query)
+        var replies: [RowList] = []
+        for kind in kinds {
+            replies += try await lists(of: kind, after: "", request, on: settings.map.shards, through: port)
+        }
+        return RowList(merging: replies, order: query.order, limit: request.limit)
+    }
+
     private func rows(
         matching terms: IndexQuery, _ query: RowQuery, limit: Int, of shards: [ShardID], through port: any CallPort
     ) async throws -> [RowList] {

@@ -12,12 +12,15 @@ public struct RowList: EntityMessage, Equatable {  // wire: since=24
     }
 
     public var rows: [IndexRow] = []  // wire: limit=KeyList.limit
-    /// The matching entities in memory, on all pages.
+    /// The matching entities in memory, on all pages. In ``RowOrder/byRecency``, the evicted ones count too.
     public var total: UInt32 = 0
     public var groups: [Group] = []  // wire: limit=RowTally.groupLimit
 }
 
 extension RowList {
+    /// A shard ranks at least this many matches in the order ``RowOrder/byRecency``, and may leave out further ones.
+    public static let rankedLimit = 5_002
+
     /// Combines the replies of several shards.
     init(merging lists: [RowList], order: RowOrder, limit: Int) {
         self.init()

@@ -56,6 +56,14 @@ public struct RowOrder: WireValue, Equatable {  // wire: since=24
         self.isDescending = isDescending && column != nil
     }
 
+    /// Open entities first, and then the newest. Its column is no sort value. Only nodes of format 26 know it.
+    public static var byRecency: RowOrder { RowOrder(column: .max, isDescending: true) }
+
+    /// Returns an entity's value in ``byRecency``.
+    public static func recency(created: Instant, isOpen: Bool) -> Int64 {
+        created.microseconds + (isOpen ? 1 << 62 : 0)
+    }
+
     public func precedes(_ left: IndexRow, _ right: IndexRow) -> Bool {
         guard left.value == right.value else { return precedes(left.value, right.value) }
         return isDescending ? right.key < left.key : left.key < right.key

@@ -6,7 +6,11 @@ extension ShardCore {
     func list(_ kind: EntityKind, after: String, _ request: KeyList.Request, slot: ReplySlot) {
         guard isLeading else { return refuse(slot, .notExecuted(.notHere)) }
         let (query, limit) = (request.query, request.limit)
-        if let rows = request.rows { return answer(.reply(slot, .success(.typed(list(query, rows, limit: limit))))) }
+        if let rows = request.rows {
+            let page =
+                rows.order == .byRecency ? newest(kind, query, rows, limit: limit) : list(query, rows, limit: limit)
+            return answer(.reply(slot, .success(.typed(page))))
+        }
         var keys = residentKeys(of: kind, matching: query, after: after, limit: limit)
         keys += state.history.stubs.entities(matching: query, after: EntityID(kind, after), limit: limit).map(\.key)
         answer(.reply(slot, .success(.typed(KeyList(keys: Array(keys.sorted().prefix(limit)))))))
@@ -30,6 +34,19 @@ extension ShardCore {
         refreshIndexes()
         var list = indexes.rows.list(matching: terms, query, limit: limit)
         if limit > 0 { state.history.stubs.addRows(matching: terms, query, to: &list.rows, limit: limit) }
+        return list
+    }
+
+    /// Ranks the matches in the index alone. An evicted entity has only the second of its creation.
+    private func newest(_ kind: EntityKind, _ terms: IndexQuery, _ query: RowQuery, limit: Int) -> RowList {
+        var rows = state.history.stubs.recencies(of: kind, matching: terms, limit: RowList.rankedLimit)
+        for key in residentKeys(of: kind, matching: terms, after: "", limit: RowList.rankedLimit) {
+            if let value = indexes.recencies[EntityID(kind, key)] { rows.append(IndexRow(value: value, key: key)) }
+        }
+        var list = RowList(total: UInt32(rows.count))
+        for row in rows where limit > 0 && query.isAfterCursor(row) {
+            query.order.insert(row, into: &list.rows, limit: limit)
+        }
         return list
     }
 
@@ -59,6 +76,6 @@ extension ShardCore {
         var rebuilt = ShardIndexes()
         for id in cells.keys { rebuilt.update(id, from: .init(nil), to: .init(committed(id))) }
         return indexes.byKind.filter { $0.value != EntityIndex() } == rebuilt.byKind
-            && indexes.rows.hasSameContent(as: rebuilt.rows)
+            && indexes.rows.hasSameContent(as: rebuilt.rows) && indexes.recencies == rebuilt.recencies
     }
 }

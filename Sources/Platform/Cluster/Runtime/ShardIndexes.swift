@@ -7,11 +7,14 @@ struct ShardIndexes {
         let terms: [IndexTerm]
         let values: [Int64]
         let ended: Instant?
+        let recency: Int64?
 
         init(_ entity: (any Entity)?) {
-            terms = entity?.indexTerms ?? []
+            let terms = entity?.indexTerms ?? []
+            self.terms = terms
             values = entity?.sortValues ?? []
             ended = entity?.lifetime?.ended
+            recency = entity?.listedCreation.map { RowOrder.recency(created: $0, isOpen: terms.contains(.open)) }
         }
 
         fileprivate var keyTerms: [IndexTerm] { values.isEmpty ? terms : [] }
@@ -30,6 +33,8 @@ struct ShardIndexes {
     var byKind: [EntityKind: EntityIndex] = [:]
     /// The entities with sort values.
     var rows = RowIndex()
+    /// The values of ``RowOrder/byRecency``, so that a list decodes no passivated entity.
+    var recencies: [EntityID: Int64] = [:]
     /// The candidates for eviction, oldest first.
     var endings = TreeSet<Ending>()
     /// The candidates that were too large for the shard's format.
@@ -48,6 +53,7 @@ struct ShardIndexes {
         } else if old.values != new.values || old.terms != new.terms {
             rows.set(id.key, values: new.values, terms: new.rowTerms(id.kind), replacing: old.rowTerms(id.kind))
         }
+        if old.recency != new.recency { recencies[id] = new.recency }
         if let time = old.ended { endings.remove(Ending(time: time, entity: id)) }
         if let time = new.ended { endings.insert(Ending(time: time, entity: id)) }
     }
