@@ -81,6 +81,7 @@ package struct FlowLookups: Sendable {
         search.customerLanguage = request.language
         search.threshold = request.threshold
         search.limit = 1
+        search.includesText = false
         let match = try await bots.knowledge.search(search).first
         if let caller { try await bots.knowledge.log.record(search, answer: match, by: .flow, origin: caller.origin) }
         return try match.map { FlowResult(value: try $0.json().picking(Self.articleFields)) }

@@ -75,6 +75,7 @@ package enum Knowledge: Feature {
         WHERE searcher IS NOT NULL
         """,
         SourcedArticles.schema + CrawlStore.schema,
+        "ALTER TABLE knowledge_entries ADD COLUMN passages jsonb;",
     ]
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { QueryLog(services: services) }

@@ -17,6 +17,8 @@ package struct KnowledgeLibrary: Sendable {
         package var limit = 5
         /// Only for searches whose results no customer gets.
         package var includesInternal = false
+        /// False if the passages are enough. The matches then have no text.
+        package var includesText = true
         /// For the embedding of the query and the reranker, besides their provider's timeout.
         package var deadline: ContinuousClock.Instant?
 
@@ -67,11 +69,19 @@ package struct KnowledgeLibrary: Sendable {
                 if !found.isEmpty { break }
             }
         }
+        let best = candidates.sorted { $0.rank > $1.rank }.prefix(search.limit)
+        return try await matches(of: Array(best), withText: search.includesText)
+    }
+
+    private func matches(of candidates: [BaseSearch.Candidate], withText: Bool) async throws -> [ArticleMatch] {
+        var texts: [String?] = candidates.map { _ in "" }
+        if withText { texts = try await ArticleCatalogue.texts(of: candidates.map(\.article), in: services.database) }
         var matches: [ArticleMatch] = []
-        for found in candidates.sorted(by: { $0.rank > $1.rank }).prefix(search.limit) {
-            var match = try await ArticleMatch(found.article, url: url(of: found.article), score: found.hit.score)
+        for case (let found, let text?) in zip(candidates, texts) {
+            var match = try await ArticleMatch(
+                found.article, text: text, url: url(of: found.article), score: found.hit.score)
             match.isConclusive = found.hit.isConclusive
-            try await match.highlight(found.weights, inPassage: found.hit.passage) {
+            try await match.highlight(found.weights, in: found.passage) {
                 try await found.stemmer.terms(of: $0, in: services.database).map(Set.init)
             }
             matches.append(match)
@@ -86,11 +96,13 @@ package struct KnowledgeLibrary: Sendable {
         _ id: String, in base: String, highlighted: Int? = nil, includingInternal: Bool = false
     ) async throws -> ArticleMatch? {
         let catalogue = ArticleCatalogue(base: base, services: services)
-        guard let stored = try await catalogue.published([id], includingInternal: includingInternal)[id] else {
+        guard let stored = try await catalogue.published(id, includingInternal: includingInternal) else {
             return nil
         }
-        var article = try await ArticleMatch(stored, url: url(of: stored), score: 1)
-        if article.version != highlighted { await article.highlight([:], inPassage: nil) { _ in [] } }
+        var article = try await ArticleMatch(stored, text: stored.text, url: url(of: stored), score: 1)
+        if article.version != highlighted {
+            await article.highlight([:], in: stored.passage ?? ArticlePassages(stored.text).passage(0)) { _ in [] }
+        }
         return article
     }
 

@@ -113,6 +113,7 @@ struct Suggester {
         search.threshold = threshold
         search.limit = limit
         search.includesInternal = true
+        search.includesText = false
         search.deadline = deadline
         let matches = try await sources.knowledge.search(search)
         // Most messages are details, such as a name or a number, and no gap in the knowledge.

@@ -17,6 +17,7 @@ struct ArticleCatalogue {
         let id: String
         let version: Int
         let title: String
+        /// Empty if only a passage was requested.
         let text: String
         let phrasings: [String]
         let language: String
@@ -28,6 +29,8 @@ struct ArticleCatalogue {
         let down: Int
         /// The id of the base's help site.
         let helpSite: String?
+        /// The requested passage. If the index lacks it, the article has its text instead.
+        let passage: StoredPassage?
     }
 
     /// The published texts of an article at one revision of the search index.
@@ -78,16 +81,45 @@ struct ArticleCatalogue {
         return article
     }
 
-    /// Returns those of the articles that are published, by id.
-    func published(_ ids: [String], includingInternal: Bool) async throws -> [String: Published] {
-        guard !ids.isEmpty else { return [:] }
+    /// Returns an article with its text and its first passage, if it is published.
+    func published(_ id: String, includingInternal: Bool) async throws -> Published? {
+        try await published([(id, 0)], withText: true, includingInternal: includingInternal)[id]
+    }
+
+    /// Returns those of the articles that are published, by id, each with one passage.
+    func published(
+        _ wanted: [(id: String, passage: Int)], withText: Bool, includingInternal: Bool
+    ) async throws -> [String: Published] {
+        guard !wanted.isEmpty else { return [:] }
         let rows = try await services.database.query(
             """
-            SELECT *, (SELECT site.id FROM help_sites site WHERE site.base = \(base)) AS help_site
-            FROM \(sql: Self.published)
-            WHERE base = \(base) AND id = ANY(\(ids)) AND (\(includingInternal) OR audience IS NULL)
+            SELECT base, id, version, title, phrasings, language, url, audience, category, time, up, down, passage,
+                CASE WHEN \(withText) OR passage IS NULL THEN text ELSE '' END AS text,
+                (SELECT site.id FROM help_sites site WHERE site.base = \(base)) AS help_site
+            FROM \(sql: Self.published) LEFT JOIN LATERAL (
+                SELECT coalesce(passages->number, passages->(-1)) AS passage
+                FROM knowledge_entries entry,
+                    unnest(\(wanted.map(\.id))::text[], \(wanted.map { String($0.passage) })::integer[])
+                    AS wanted (article, number)
+                WHERE entry.base = own.base AND entry.id = own.id AND article = own.id
+                    AND NOT \(sql: EntryTerms.isOutdated) LIMIT 1) stored ON true
+            WHERE base = \(base) AND id = ANY(\(wanted.map(\.id))) AND (\(includingInternal) OR audience IS NULL)
             """)
         return Dictionary(uniqueKeysWithValues: try rows.decodeReadable(Published.self, services).map { ($0.id, $0) })
+    }
+
+    /// Returns the text of each of these versions, unless it has been deleted.
+    static func texts(of versions: [Published], in database: Database) async throws -> [String?] {
+        guard !versions.isEmpty else { return [] }
+        return try await database.query(
+            """
+            SELECT (SELECT text FROM knowledge_versions own
+                WHERE own.base = wanted.base AND own.id = wanted.id AND own.version = wanted.version) AS text
+            FROM unnest(\(versions.map(\.base))::text[], \(versions.map(\.id))::text[],
+                \(versions.map { String($0.version) })::integer[]) WITH ORDINALITY AS wanted (base, id, version, place)
+            ORDER BY place
+            """
+        ).map { try $0.optional("text") }
     }
 
     /// Includes the entries of which the previous release has embedded only the start.

@@ -8,8 +8,8 @@ struct ArticleStore {
     private struct Change: Encodable {
         let id: String
         let content: ArticleInput
-        /// In the format of ``EntryTerms``. Nil unless the version is published.
-        var terms: String?
+        /// Nil unless the version is published.
+        var entry: EntryTerms.Encoded?
     }
 
     private static let articleLimit = 20_000
@@ -90,7 +90,7 @@ struct ArticleStore {
         try await transaction.query("DELETE FROM knowledge_articles WHERE base = \(base) AND id = \(id)")
         try await transaction.query(
             """
-            UPDATE knowledge_entries SET revision = \(revision), terms = NULL, embeddings = NULL
+            UPDATE knowledge_entries SET revision = \(revision), terms = NULL, passages = NULL, embeddings = NULL
             WHERE base = \(base) AND id = \(id)
             """)
     }
@@ -105,16 +105,18 @@ struct ArticleStore {
             """)
     }
 
-    /// Stores the entries' terms again, unless they have changed since they were read.
+    /// Stores the entries' terms and passages again, unless they have changed since they were read.
     func reindex(_ entries: [ArticleCatalogue.Entry]) async throws {
         for (language, own) in Dictionary(grouping: entries, by: \.language) {
-            let terms = try await EntryTerms.encode(
+            let encoded = try await EntryTerms.encode(
                 own.map { ($0.names, $0.text) }, language: language, in: transaction)
             try await transaction.query(
                 """
-                UPDATE knowledge_entries entry SET revision = \(revision), terms = given.terms
-                FROM unnest(\(own.map(\.id))::text[], \(own.map { String($0.revision) })::bigint[], \(terms)::text[])
-                    AS given (id, revision, terms)
+                UPDATE knowledge_entries entry SET revision = \(revision), terms = given.encoded->>'terms',
+                    passages = given.encoded->'passages'
+                FROM ROWS FROM (
+                    unnest(\(own.map(\.id))::text[]), unnest(\(own.map { String($0.revision) })::bigint[]),
+                    jsonb_array_elements(\(try encoded.jsonText())::jsonb)) AS given (id, revision, encoded)
                 WHERE base = \(base) AND entry.id = given.id AND entry.revision = given.revision
                 """)
         }
@@ -156,8 +158,8 @@ struct ArticleStore {
         let published = changes.indices.filter { changes[$0].content.state == .published }
         for (language, indices) in Dictionary(grouping: published, by: { changes[$0].content.language ?? "" }) {
             let articles = indices.map { changes[$0].content }.map { ([$0.title] + $0.phrasings, $0.text) }
-            let terms = try await EntryTerms.encode(articles, language: language, in: transaction)
-            for (index, own) in zip(indices, terms) { changes[index].terms = own }
+            let entries = try await EntryTerms.encode(articles, language: language, in: transaction)
+            for (index, own) in zip(indices, entries) { changes[index].entry = own }
         }
         return changes
     }
@@ -184,8 +186,8 @@ struct ArticleStore {
         try await transaction.query(
             """
             WITH given AS (
-                SELECT change.id, change.terms, content.*
-                FROM json_to_recordset(\(json)) AS change (id text, content json, terms text),
+                SELECT change.id, entry->>'terms' AS terms, entry->'passages' AS passages, content.*
+                FROM json_to_recordset(\(json)) AS change (id text, content json, entry jsonb),
                     json_to_record(change.content)
                     AS content (title text, text text, phrasings json, language text, url text, state text,
                         audience text, category text)),
@@ -205,12 +207,14 @@ struct ArticleStore {
                 DELETE FROM knowledge_versions old USING saved
                 WHERE old.base = \(base) AND old.id = saved.id AND old.version <= saved.version - \(Self.versionLimit)
                     AND old.version IS DISTINCT FROM saved.published_version)
-            INSERT INTO knowledge_entries (base, id, revision, language, terms)
+            INSERT INTO knowledge_entries (base, id, revision, language, terms, passages)
             SELECT \(base), id, \(revision),
-                language || CASE WHEN audience IS NULL THEN '' ELSE \(EntryTerms.internalSuffix)::text END, terms
+                language || CASE WHEN audience IS NULL THEN '' ELSE \(EntryTerms.internalSuffix)::text END, terms,
+                passages
             FROM given WHERE state <> 'draft'
             ON CONFLICT (base, id) DO UPDATE SET revision = excluded.revision, language = excluded.language,
-                terms = excluded.terms, embeddings = NULL, embedding_space = NULL, has_passages = NULL
+                terms = excluded.terms, passages = excluded.passages, embeddings = NULL, embedding_space = NULL,
+                has_passages = NULL
             """)
     }
 }

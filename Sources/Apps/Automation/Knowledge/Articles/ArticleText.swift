@@ -3,7 +3,7 @@ import TextAnalysis
 
 /// An article's Markdown as plain text, for search and for channels that show no markup.
 package struct ArticleText {
-    struct Block {
+    struct Block: Codable, Sendable {
         var text: String
         var isHeading = false
     }

@@ -63,6 +63,7 @@ package struct CustomerKnowledge: Sendable {
         search.customerLanguage = customerLanguage
         search.threshold = Self.listedScore
         search.limit = Self.resultLimit
+        search.includesText = false
         let matches = try await library.search(search)
         let answer = matches.first { $0.score >= Self.answerScore }
         try await library.log.record(search, answer: answer, by: application, searcher: searcher)
@@ -73,7 +74,7 @@ package struct CustomerKnowledge: Sendable {
     package func article(_ id: String, on scope: Scope) async throws -> PublicArticle {
         _ = try await admit(to: scope)
         let catalogue = ArticleCatalogue(base: scope.base, services: library.services)
-        guard let stored = try await catalogue.published([id], includingInternal: false)[id] else {
+        guard let stored = try await catalogue.published(id, includingInternal: false) else {
             throw Problem.notFound("such article")
         }
         let url = try await library.url(of: stored)

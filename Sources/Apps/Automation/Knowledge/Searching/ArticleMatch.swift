@@ -28,12 +28,12 @@ package struct ArticleMatch: APIModel {
     package private(set) var passage = ""
     package private(set) var excerpt = ""
 
-    init(_ stored: ArticleCatalogue.Published, url: String?, score: Double) {
+    init(_ stored: ArticleCatalogue.Published, text: String, url: String?, score: Double) {
         knowledgeBase = stored.base
         article = stored.id
         title = stored.title
         version = stored.version
-        text = stored.text
+        self.text = text
         self.url = url
         isInternal = stored.audience == .internal
         self.score = (score * 1_000).rounded() / 1_000
@@ -43,14 +43,12 @@ package struct ArticleMatch: APIModel {
 
     /// Chooses the sentence with the greatest weight of the query's terms. Those of its heading count too, and those of
     /// the title count less, because they do not tell one sentence from another.
-    /// - Parameter number: limits the choice to one of the ``ArticlePassages``.
     mutating func highlight(
-        _ weights: [String: Double], inPassage number: Int?, terms: ([String]) async throws -> [Set<String>]
+        _ weights: [String: Double], in stored: StoredPassage, terms: ([String]) async throws -> [Set<String>]
     ) async rethrows {
-        let passages = ArticlePassages(text)
-        let blocks = passages.blocks
+        let blocks = stored.blocks
         let sentences: [(block: Int, text: String)] = Array(
-            (number.map(passages.range) ?? blocks.indices).flatMap { block in
+            blocks.indices.flatMap { block in
                 Words.sentences(of: blocks[block].text).map { (block, $0) }
             }.prefix(Self.sentenceLimit))
         let stemmed =
@@ -71,12 +69,10 @@ package struct ArticleMatch: APIModel {
         }
         guard let index = best?.index ?? sentences.indices.first else { return }
         passage = Words.cleaned(sentences[index].text, limit: Self.excerptLength)
-        let block = sentences[index].block
-        let whole = blocks.map(\.text).joined(separator: "\n\n")
-        let paragraph = blocks[block...].prefix(blocks[block].text.hasSuffix(":") ? 2 : 1).map(\.text).joined(
-            separator: "\n")
+        let paragraph = stored.paragraph(at: sentences[index].block)
+        let widest = stored.isWhole && blocks.count <= 2 ? stored.text : paragraph
         let pair = sentences[index...].prefix(2).map(\.text).joined(separator: " ")
         excerpt =
-            [blocks.count <= 2 ? whole : paragraph, paragraph, pair].first { $0.count <= Self.excerptLength } ?? passage
+            [widest, paragraph, pair].first { $0.count <= Self.excerptLength } ?? passage
     }
 }

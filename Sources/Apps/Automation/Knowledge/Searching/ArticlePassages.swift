@@ -23,18 +23,19 @@ struct ArticlePassages {
     }
 
     var headings: String { blocks.filter(\.isHeading).map(\.text).joined(separator: "\n") }
-    var texts: [String] { ranges.indices.map(text) }
-
-    /// Returns a passage, after the heading under which it starts.
-    func text(of passage: Int) -> String {
-        let range = range(of: passage)
-        let heading =
-            blocks[range].first?.isHeading == true ? nil : blocks[..<range.lowerBound].last(where: \.isHeading)
-        return ([heading].compactMap(\.self) + blocks[range]).map(\.text).joined(separator: "\n\n")
-    }
+    var all: [StoredPassage] { ranges.indices.map(passage) }
+    var texts: [String] { all.map(\.text) }
 
     /// The number can be from an earlier version of the article.
-    func range(of passage: Int) -> Range<Int> { ranges[min(passage, ranges.count - 1)] }
+    func passage(_ number: Int) -> StoredPassage {
+        let range = ranges[min(number, ranges.count - 1)]
+        let own = Array(blocks[range])
+        return StoredPassage(
+            blocks: own,
+            heading: own.first?.isHeading == true ? nil : blocks[..<range.lowerBound].last(where: \.isHeading)?.text,
+            sequel: own.last?.text.hasSuffix(":") == true ? blocks[range.upperBound...].first?.text : nil,
+            isWhole: ranges.count == 1)
+    }
 
     /// Fills each passage up to `length`, or to the next heading. A remainder of less than a fifth of that joins the passage before it.
     private static func ranges(of blocks: [ArticleText.Block], length: Int) -> [Range<Int>] {

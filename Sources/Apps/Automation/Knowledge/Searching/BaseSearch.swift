@@ -11,6 +11,9 @@ struct BaseSearch {
         let weights: [String: Double]
         let stemmer: Stemmer
 
+        /// The one that fits the query best.
+        var passage: StoredPassage { article.passage ?? ArticlePassages(article.text).passage(hit.passage ?? 0) }
+
         /// The score, moved by the agents' votes.
         var rank: Double {
             let balance = Double(article.up - article.down) / Double(article.up + article.down + 3)
@@ -48,7 +51,7 @@ struct BaseSearch {
         .filter { (reranker == nil ? $0.score : Relevance.reranked($0.score, relevance: 1)) >= search.threshold }
         let weights = Dictionary(uniqueKeysWithValues: terms.map { ($0, index.weight(of: $0)) })
         let articles = try await ArticleCatalogue(base: id, services: services).published(
-            hits.map(\.id), includingInternal: search.includesInternal)
+            hits.map { ($0.id, $0.passage ?? 0) }, withText: false, includingInternal: search.includesInternal)
         var found: [Candidate] = hits.compactMap { hit in
             articles[hit.id].map { Candidate(article: $0, hit: hit, weights: weights, stemmer: stemmer) }
         }
@@ -69,7 +72,6 @@ struct BaseSearch {
         let roots = Set(Words.roots(of: search.text))
         let phrasings = article.phrasings.map { (text: $0, shared: roots.intersection(Words.roots(of: $0)).count) }
             .sorted { $0.shared > $1.shared }.prefix(2).map(\.text)
-        let passage = ArticlePassages(article.text).text(of: candidate.hit.passage ?? 0)
-        return (phrasings + [article.title, passage]).joined(separator: "\n")
+        return (phrasings + [article.title, candidate.passage.text]).joined(separator: "\n")
     }
 }

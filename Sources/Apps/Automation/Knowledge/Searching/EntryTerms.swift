@@ -6,18 +6,22 @@ import TextAnalysis
 /// There is a line for the title, one for each phrasing, and a last one: `passage | passage # headings # series of
 /// codes # marks of words such as T-shirt`. Earlier releases wrote fewer parts, and read the marks as terms that no query has.
 enum EntryTerms {
-    static let isOutdated: SQL = "terms NOT LIKE '%#%#%#%'"
+    /// The columns that an article has in the index.
+    struct Encoded: Encodable {
+        let terms: String
+        let passages: [StoredPassage]
+    }
+
+    static let isOutdated: SQL = "(terms NOT LIKE '%#%#%#%' OR (terms IS NOT NULL AND passages IS NULL))"
     /// Follows the language of an internal article. The previous release, which knows no audience, then skips the entry.
     static let internalSuffix = " internal"
 
-    /// Returns the terms of each article.
+    /// Returns the terms and passages of each article.
     static func encode(
         _ articles: [(names: [String], text: String)], language: String, in database: some SQLExecutor
-    ) async throws -> [String] {
-        let texts: [[String]] = articles.map {
-            let passages = ArticlePassages($0.text)
-            return $0.names + passages.texts + [passages.headings]
-        }
+    ) async throws -> [Encoded] {
+        let divided = articles.map { ArticlePassages($0.text) }
+        let texts: [[String]] = zip(articles, divided).map { $0.names + $1.texts + [$1.headings] }
         var terms = try await Stemmer(language).terms(of: Array(texts.joined()), in: database)[...]
         let marks = try await Stemmer(language).letteredWords(of: texts.map { $0.joined(separator: " ") }, in: database)
         return articles.indices.map { index in
@@ -30,7 +34,8 @@ enum EntryTerms {
             let lettered = Set(marks[index]).sorted().joined(separator: " ")
             let last = [body, lists.last ?? "", series.sorted().joined(separator: " "), lettered].joined(
                 separator: " # ")
-            return (lists.prefix(article.names.count) + [last]).joined(separator: "\n")
+            let lines = lists.prefix(article.names.count) + [last]
+            return Encoded(terms: lines.joined(separator: "\n"), passages: divided[index].all)
         }
     }
 
