@@ -169,7 +169,9 @@ enum ImportTable {
             12, feature + " Accounts AgentScripts Alerts Assist Cryptography DataActions Desktop Hummingbird"),
         "BulkActions": Row(11, feature + " Labels"),
         "ConversationSearch": Row(
-            11, feature + " Accounts Bots CustomerSearch Labels MessageStore Reporting TermSearch TextAnalysis"),
+            11,
+            feature + " Accounts Bots Cryptography CustomerSearch Labels MessageStore Reporting TermSearch TextAnalysis"
+        ),
         "AgentScripts": Row(10, feature + " DataActions Desktop Drafts Expressions Tables"),
         "WorkCapture": Row(
             10,
@@ -216,7 +218,7 @@ enum ImportTable {
         "CMaxMind": Row(0, ""),
         "BusinessHours": Row(8, feature),
         "JourneyEvents": Row(8, feature),
-        "HolidayImport": Row(8, feature + " CICal TextFiles"),
+        "HolidayImport": Row(8, feature + " ChildProcesses CICal TextFiles"),
         "CYtnef": Row(0, ""),
         "HTMLText": Row(1, "CGumbo Foundation"),
         "DocumentText": Row(4, "ChildProcesses CZlib HTMLText TableFiles TextFiles Foundation"),
@@ -308,7 +310,7 @@ enum ImportTable {
         "tandem-apps": Row(
             19,
             "AllFeatures AppCore ArgumentParser Asterisk Bots ChildProcesses DocumentText Foundation Imports"
-                + " JSONDocuments MessageStore ServerRuntime"
+                + " HolidayImport JSONDocuments MessageStore ServerRuntime"
                 + " LanguageModels Logging MailFormat Pacing Planning Primitives ServiceLifecycle TableFiles"
                 + " Accounts RoutingScores Sentiment Tables TextAnalysis TextFiles Workforce YAMLDocuments"),
         "tandem-lab": Row(

@@ -76,6 +76,10 @@ package enum ConversationSearch: ConversationTextObserver {
         CREATE INDEX CONCURRENTLY IF NOT EXISTS search_conversations_outdated ON search_conversations (conversation)
         WHERE \(IndexScan.isOutdated)
         """,
+        """
+        CREATE INDEX CONCURRENTLY IF NOT EXISTS search_conversations_headless ON search_conversations (conversation)
+        WHERE \(EntryHeader.isMissing)
+        """,
     ]
 
     package static func declare(in declarations: inout Registry.Declarations) {

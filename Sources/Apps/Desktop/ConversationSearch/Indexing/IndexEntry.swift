@@ -1,39 +1,12 @@
 import AppCore
+import Cryptography
 import Foundation
 import TandemSDK
 import TermSearch
 import TextAnalysis
 
-/// A conversation as the index stores it. The properties are the table's columns.
+/// A conversation as the index stores it, or an addition to that. The properties are the table's columns.
 struct IndexEntry: Encodable, Sendable {
-    /// Everything that was read about a conversation.
-    struct Content: Sendable {
-        let conversation: Conversation
-        /// Those that fit into an entry, oldest first.
-        var messages: [Message]
-        let hasGap: Bool
-        /// Whether older messages did not fit.
-        let isCut: Bool
-        /// The texts that other features store.
-        var texts: [(time: Date, passage: Passage)] = []
-        var labels: [String] = []
-        /// The linked record, and then the one that it is merged into.
-        var customers: [CustomerRecord] = []
-
-        /// - Parameter read: the cluster's response for the newest ``IndexEntry/messageLimit`` messages.
-        init(_ conversation: Conversation, messages read: MessageList) {
-            let total = conversation.messageCount ?? 0
-            let isFull = read.items.count == IndexEntry.messageLimit
-            self.conversation = conversation
-            messages = IndexEntry.newest(of: read.items) { $0.text }
-            // Messages that have expired are missing too, but are not lost.
-            hasGap = !read.unreadable.isEmpty && !isFull && read.items.count < total
-            isCut = messages.count < read.items.count || (isFull && total > IndexEntry.messageLimit)
-        }
-
-        mutating func removeMessages(before time: Date) { messages.removeAll { $0.time < time } }
-    }
-
     enum State: String, Choice {
         case open, parked, snoozed, ended
     }
@@ -49,6 +22,9 @@ struct IndexEntry: Encodable, Sendable {
     static let messageLimit = 2_000
     /// The most bytes of a conversation's messages and notes. The newest are indexed.
     private static let textLimit = 200_000
+    /// The bytes of messages that can be added to an entry. Each message counts as ``messageOverhead`` more.
+    private static let allowance = 50_000
+    private static let messageOverhead = 50
     private static let passageLength = 40_000
     private static let subjectLength = 200
     private static let subjectLimit = 20
@@ -74,14 +50,16 @@ struct IndexEntry: Encodable, Sendable {
     let isShortened: Bool
     let oldestMessage: Date?
     let passages: [Passage]
-    /// The words of each text as a ``Terms/line(of:)``, with bars between them.
+    /// The words of each text as a ``Terms/line(of:)``, with bars between them. See ``EntryHeader`` for a long entry.
     private(set) var words = ""
     private(set) var terms: [String] = []
 
+    /// If the content continues a stored entry, the passages and words are only those of its messages.
     init(_ content: Content) {
         let source = content.conversation
         let records = Self.visibleRecords(of: content)
-        let all = Self.passages(of: content)
+        let isAddition = content.continued != nil
+        let all = Self.passages(content.writtenTexts + (isAddition ? [] : content.otherTexts))
         let newest = Self.newest(of: all) { $0.text }
         let times = [source.endedAt, content.messages.last?.time] + source.segments.map(\.connectedAt)
         let subjects = Self.subjects(of: content)
@@ -90,9 +68,9 @@ struct IndexEntry: Encodable, Sendable {
         division = source.division
         queue = source.queue
         media = source.mediaType
-        channel = source.attributes["channel"].flatMap { $0.fits(pattern: "[A-Za-z-]{1,32}") ? $0 : nil }
-        state = State(rawValue: source.state) ?? .open
-        agents = source.segments.filter { $0.connectedAt != nil }.map(\.agent)
+        channel = content.channel
+        state = content.state
+        agents = content.agents
         subject = (subjects.first ?? all.first { $0.kind == .customer }).map {
             $0.text.prefix(Self.subjectLength).split(whereSeparator: \.isWhitespace).joined(separator: " ")
         }
@@ -100,14 +78,35 @@ struct IndexEntry: Encodable, Sendable {
         hasGap = content.hasGap
         isShortened = newest.count < all.count || content.isCut
         oldestMessage = content.messages.first?.time
-        passages = Self.references(of: source) + subjects + newest
-        let names = records.flatMap { [$0.name ?? ""] + $0.identifiers } + (source.customer ?? [:]).values.sorted()
-        index(
-            names: names + [source.attributes["visitorName"], source.callback?.number].compactMap(\.self),
-            texts: [source.id] + passages.map(\.text), facts: facts(of: content))
+        passages = isAddition ? all : Self.references(of: source) + subjects + newest
+        let header = EntryHeader(
+            lastNumber: content.lastNumber, allowance: Self.allowance(after: content), basis: Self.basis(of: content))
+        index(names: Self.names(of: content), facts: Self.facts(of: content), header: header, isAddition: isAddition)
     }
 
-    private static func newest<Item>(of items: [Item], text: (Item) -> String) -> [Item] {
+    /// Returns false if the content continues a stored entry that needs more than its messages added.
+    static func canBeMade(of content: Content) -> Bool {
+        guard let stored = content.continued else { return true }
+        return !content.hasGap && !content.isCut && stored.lastNumber <= content.conversation.messageCount ?? 0
+            && allowance(after: content) >= 0 && basis(of: content) == stored.basis
+    }
+
+    private static func allowance(after content: Content) -> Int {
+        guard let stored = content.continued else { return allowance }
+        return content.writtenTexts.reduce(stored.allowance) { $0 - $1.passage.text.utf8.count - messageOverhead }
+    }
+
+    private static func basis(of content: Content) -> String {
+        let texts = references(of: content.conversation) + subjects(of: content) + content.otherTexts.map(\.passage)
+        let customer = ListedCustomer(of: content.conversation, visibleRecords(of: content))
+        let parts: [[String]] = [
+            names(of: content), facts(of: content).sorted(), texts.map(\.text).sorted(),
+            content.withdrawn.map { String($0) }, [(try? customer.jsonText()) ?? ""],
+        ]
+        return Secrets.hex(Secrets.sha256(Array(parts.joined().joined(separator: "\0").utf8)))
+    }
+
+    static func newest<Item>(of items: [Item], text: (Item) -> String) -> [Item] {
         var size = 0
         return items.reversed().prefix {
             size += text($0).utf8.count
@@ -115,24 +114,38 @@ struct IndexEntry: Encodable, Sendable {
         }.reversed()
     }
 
-    private mutating func index(names: [String], texts: [String], facts: [String]) {
+    private mutating func index(names: [String], facts: [String], header: EntryHeader, isAddition: Bool) {
         let ofNames = names.map(Terms.words)
-        let ofTexts = texts.map(Terms.words)
-        let lines = (ofNames + ofTexts).filter { !$0.isEmpty }
+        let ofPassages = passages.map { Terms.words(of: $0.text) }
+        let ofID = Terms.words(of: conversation)
+        let lines = (ofNames + [ofID] + ofPassages).filter { !$0.isEmpty }
         var all = Set(facts + SortKey.index.blocks(ofKey: sortKey) + names.flatMap(SearchTerm.ofPhone))
         for word in Set(ofNames.joined()) { all.formUnion(SearchTerm.ofWord(word, shortestPrefix: 1)) }
-        for word in Set(ofTexts.joined()) { all.formUnion(SearchTerm.ofWord(word, shortestPrefix: 3)) }
+        for word in Set(ofID + ofPassages.joined()) { all.formUnion(SearchTerm.ofWord(word, shortestPrefix: 3)) }
         for line in lines { all.formUnion(SearchTerm.ofNeighbours(line)) }
         words = lines.map(Terms.line).joined(separator: "|")
+        let size = max(words.utf8.count, passages.reduce(0) { $0 + $1.text.utf8.count })
+        if isAddition || size > EntryHeader.shortestEntry {
+            let first = header.text + (ofNames + [ofID]).map(Terms.line).joined(separator: "/")
+            words = first + zip(passages, ofPassages).map { "|\($0.kind.preference)\(Terms.line(of: $1))" }.joined()
+        }
         terms = all.filter { !$0.isEmpty }.sorted() + TermFormat.marks(forWords: words)
     }
 
-    private func facts(of content: Content) -> [String] {
-        let customers = [content.conversation.customerId].compactMap(\.self) + content.customers.map(\.id)
+    private static func names(of content: Content) -> [String] {
+        let source = content.conversation
+        let recorded: [String] = visibleRecords(of: content).flatMap { [$0.name ?? ""] + $0.identifiers }
+        return recorded + (source.customer ?? [:]).values.sorted()
+            + [source.attributes["visitorName"], source.callback?.number].compactMap(\.self)
+    }
+
+    private static func facts(of content: Content) -> [String] {
+        let source = content.conversation
+        let customers = [source.customerId].compactMap(\.self) + content.customers.map(\.id)
         let values: [(SearchTerm.Fact, [String])] = [
-            (.division, [division]), (.queue, [queue]), (.agent, agents), (.medium, [media]),
-            (.channel, [channel].compactMap(\.self)), (.state, [state.rawValue]), (.label, content.labels),
-            (.customer, customers),
+            (.division, [source.division]), (.queue, [source.queue]), (.agent, content.agents),
+            (.medium, [source.mediaType]), (.channel, [content.channel].compactMap(\.self)),
+            (.state, [content.state.rawValue]), (.label, content.labels), (.customer, customers),
         ]
         return values.flatMap { fact, values in values.map(fact.term) }
     }
@@ -145,18 +158,9 @@ struct IndexEntry: Encodable, Sendable {
         return isKnownHere || content.conversation.customerUnverified != true ? content.customers : []
     }
 
-    /// Returns the messages, notes and summaries, oldest first.
-    private static func passages(of content: Content) -> [Passage] {
-        let messages = content.messages.map { message in
-            let cards: [String] = (message.cards ?? []).flatMap { [$0.title, $0.text].compactMap(\.self) }
-            let text = ([message.text] + cards + message.attachments.map(\.name)).joined(separator: "\n")
-            let kind: Passage.Kind = message.isFromThirdParty ? .thirdParty : .init(rawValue: message.from) ?? .system
-            return (time: message.time, passage: Passage(kind: kind, text: text))
-        }
-        let wrapUps = content.conversation.segments.map { segment in
-            (time: segment.endedAt ?? .distantFuture, passage: Passage(kind: .note, text: segment.notes ?? ""))
-        }
-        return (messages + content.texts.filter { $0.passage.kind != .subject } + wrapUps).sorted { $0.time < $1.time }
+    /// Returns the texts as they are stored, oldest first.
+    private static func passages(_ texts: [Content.Text]) -> [Passage] {
+        texts.sorted { $0.time < $1.time }
             .map { Passage(kind: $0.passage.kind, text: stored($0.passage.text)) }.filter { !$0.text.isEmpty }
     }
 

@@ -20,6 +20,7 @@ struct IndexQueue {
     struct Item: Decodable, Sendable {
         let conversation: String
         let revision: String
+        let isBacklog: Bool
     }
 
     /// Another instance takes a claimed conversation over after this long.
@@ -27,6 +28,8 @@ struct IndexQueue {
     /// The pause after a failure doubles up to ``longestPause``.
     private static let firstPause = 10
     private static let longestPause = 900
+    /// PostgreSQL rewrites an entry to add to it, so a change waits its delay again for every this many bytes of words.
+    private static let bytesForDelay = 30_000
 
     let services: Services
     let database: any SQLExecutor
@@ -38,9 +41,13 @@ struct IndexQueue {
 
     func add(_ changes: [Change]) async throws {
         guard !changes.isEmpty else { return }
+        let now = services.now
         try await add(
             """
-            SELECT conversation, max(nullif(division, '*')), false, min(due_at)
+            SELECT conversation, max(nullif(division, '*')), false,
+                min(due_at) + greatest(min(due_at) - \(now)::timestamptz, '0') * coalesce((
+                    SELECT octet_length(words) / \(Self.bytesForDelay)::integer FROM search_conversations AS entry
+                    WHERE entry.conversation = change.conversation), 0)
             FROM unnest(\(changes.map(\.conversation))::text[], \(changes.map { $0.division ?? "*" })::text[],
                 \(changes.map(\.dueAt.sqlText))::timestamptz[]) AS change (conversation, division, due_at)
             GROUP BY 1
@@ -89,7 +96,7 @@ struct IndexQueue {
                 SELECT conversation FROM search_queue WHERE due_at <= \(now)
                 ORDER BY is_backlog, due_at LIMIT \(limit) FOR UPDATE SKIP LOCKED)
             UPDATE search_queue SET due_at = \(now + Self.lease) FROM due
-            WHERE search_queue.conversation = due.conversation RETURNING due.conversation, revision
+            WHERE search_queue.conversation = due.conversation RETURNING due.conversation, revision, is_backlog
             """
         ).decode()
     }
@@ -98,7 +105,7 @@ struct IndexQueue {
     func changes(visibleTo user: Principal, limit: Int) async throws -> [Item] {
         try await database.query(
             """
-            SELECT conversation, revision FROM search_queue
+            SELECT conversation, revision, is_backlog FROM search_queue
             WHERE NOT is_backlog AND failures = 0 AND (division IS NULL OR \(sql: user.isVisible("division")))
             ORDER BY is_backlog, due_at LIMIT \(limit)
             """

@@ -22,9 +22,11 @@ struct IndexScan {
     }
 
     func restartIfOutdated() async throws {
-        let outdated = try await services.database.query(
-            "SELECT FROM search_conversations WHERE \(raw: Self.isOutdated) ORDER BY conversation LIMIT 1")
-        if !outdated.isEmpty { try await restart(in: services.database) }
+        for condition in [Self.isOutdated, EntryHeader.isMissing] {
+            let outdated = try await services.database.query(
+                "SELECT FROM search_conversations WHERE \(raw: condition) ORDER BY conversation LIMIT 1")
+            if !outdated.isEmpty { return try await restart(in: services.database) }
+        }
     }
 
     /// Returns false if the scan had already finished.

@@ -29,6 +29,18 @@ struct IndexStore {
         database = transaction ?? services.database
     }
 
+    /// Returns the headers of the entries to which new messages can be added. Read them after the items' revisions.
+    func headers(of items: [IndexQueue.Item]) async throws -> [String: EntryHeader] {
+        let ids = items.filter { !$0.isBacklog }.map(\.conversation)
+        guard !ids.isEmpty else { return [:] }
+        return try await database.query(
+            """
+            SELECT conversation, split_part(words, ' ', 1) AS header FROM search_conversations
+            WHERE conversation = ANY(\(ids)) AND \(raw: EntryHeader.isPresent) AND NOT has_gap
+            """
+        ).reduce(into: [:]) { $0[try $1.get("conversation", as: String.self)] = EntryHeader(try $1.get("header")) }
+    }
+
     /// Adds the labels and the texts of other features, and removes expired messages, with one statement.
     func complete(_ contents: inout [String: IndexEntry.Content]) async throws {
         guard !contents.isEmpty else { return }
@@ -53,8 +65,8 @@ struct IndexStore {
     }
 
     /// Takes the items off the queue and replaces their entries, unless they have changed since they were read.
-    /// An item without an entry loses the one that it had.
-    func save(_ entries: [IndexEntry], for items: [IndexQueue.Item]) async throws {
+    /// An item without an entry or an addition loses the entry that it had.
+    func save(_ entries: [IndexEntry], additions: [IndexEntry], for items: [IndexQueue.Item]) async throws {
         let assignments = """
             sort_key division queue media channel state agents subject customer has_gap is_shortened passages words
             terms oldest_message
@@ -68,12 +80,28 @@ struct IndexStore {
                 RETURNING conversation
             ), gone AS (
                 DELETE FROM search_conversations
-                WHERE conversation IN (TABLE done) AND conversation <> ALL(\(entries.map(\.conversation))))
+                WHERE conversation IN (TABLE done) AND conversation <> ALL(\((entries + additions).map(\.conversation)))
+            ), extended AS (
+                UPDATE search_conversations AS old SET sort_key = greatest(old.sort_key, added.sort_key),
+                    subject = coalesce(old.subject, added.subject),
+                    oldest_message = coalesce(old.oldest_message, added.oldest_message),
+                    passages = (old.passages::jsonb || added.passages::jsonb)::json,
+                    words = split_part(added.words, '|', 1) || \(raw: Self.passageLines(of: "old"))
+                        || \(raw: Self.passageLines(of: "added")),
+                    terms = old.terms || ARRAY(SELECT unnest(added.terms) EXCEPT SELECT unnest(old.terms))
+                FROM json_populate_recordset(NULL::search_conversations, \(try additions.jsonText())) AS added
+                WHERE old.conversation = added.conversation AND old.conversation IN (TABLE done)
+                    AND json_array_length(added.passages) > 0)
             INSERT INTO search_conversations
             SELECT * FROM json_populate_recordset(NULL::search_conversations, \(try entries.jsonText()))
             WHERE conversation IN (TABLE done)
             ON CONFLICT (conversation) DO UPDATE SET \(raw: assignments)
             """)
+    }
+
+    /// Returns an expression for the words of a row with an ``EntryHeader``, without their first line.
+    private static func passageLines(of row: String) -> String {
+        "substr(\(row).words, length(split_part(\(row).words, '|', 1)) + 1)"
     }
 
     /// Change the conversations' rows in the ``IndexQueue`` first.

@@ -3,7 +3,7 @@ import Bots
 import Database
 import TandemSDK
 
-/// Reads queued conversations and replaces their entries. Any number of instances can do this at once.
+/// Reads queued conversations and brings their entries up to date. Any number of instances can do this at once.
 struct Indexer: Sendable {
     /// All changes of this period share their statements.
     private static let interval = Duration.seconds(15)
@@ -64,10 +64,16 @@ struct Indexer: Sendable {
     /// Returns the number of conversations that could be read. The others stay queued, and searches name them.
     @discardableResult
     private func index(_ items: [IndexQueue.Item]) async throws -> Int {
+        try await index(items, continuing: IndexStore(services).headers(of: items))
+    }
+
+    /// Reads only the new messages of a long entry, and then all if anything else has changed.
+    private func index(_ items: [IndexQueue.Item], continuing headers: [String: EntryHeader]) async throws -> Int {
         var contents: [String: IndexEntry.Content] = [:]
         var failed: [String] = []
         for start in stride(from: 0, to: items.count, by: Self.concurrentReads) {
-            for (id, result) in await read(items[start...].prefix(Self.concurrentReads).map(\.conversation)) {
+            let ids = items[start...].prefix(Self.concurrentReads).map(\.conversation)
+            for (id, result) in await read(ids, continuing: headers) {
                 switch result {
                 case .success(let content): contents[id] = content
                 case .failure(let error):
@@ -79,8 +85,12 @@ struct Indexer: Sendable {
         }
         try await queue.postpone(failed: failed)
         try await IndexStore(services).complete(&contents)
-        try await save(contents, for: items.filter { !failed.contains($0.conversation) })
-        return items.count - failed.count
+        var current = items.filter { !failed.contains($0.conversation) }
+        let changed = Set(contents.filter { !IndexEntry.canBeMade(of: $0.value) }.keys)
+        let repeated = current.filter { changed.contains($0.conversation) }
+        current.removeAll { changed.contains($0.conversation) }
+        try await save(contents, for: current)
+        return repeated.isEmpty ? current.count : try await current.count + index(repeated, continuing: [:])
     }
 
     private func save(_ contents: [String: IndexEntry.Content], for items: [IndexQueue.Item]) async throws {
@@ -91,18 +101,22 @@ struct Indexer: Sendable {
             guard index == items.count - 1 || entries.reduce(0, { $0 + $1.terms.count }) >= Self.statementTerms else {
                 continue
             }
-            try await IndexStore(services).save(entries, for: Array(items[start...index]))
+            let isWhole = { (entry: IndexEntry) in contents[entry.conversation]?.continued == nil }
+            try await IndexStore(services).save(
+                entries.filter(isWhole), additions: entries.filter { !isWhole($0) }, for: Array(items[start...index]))
             entries = []
             start = index + 1
         }
     }
 
-    private func read(_ ids: [String]) async -> [String: Result<IndexEntry.Content?, any Error>] {
+    private func read(
+        _ ids: [String], continuing headers: [String: EntryHeader]
+    ) async -> [String: Result<IndexEntry.Content?, any Error>] {
         await withTaskGroup(of: (String, Result<IndexEntry.Content?, any Error>).self) { group in
             for id in ids {
                 group.addTask {
                     do {
-                        let content = try await read(id)
+                        let content = try await read(id, after: headers[id])
                         return (id, .success(content))
                     } catch { return (id, .failure(error)) }
                 }
@@ -112,17 +126,22 @@ struct Indexer: Sendable {
     }
 
     /// Returns nil for a conversation that must have no entry.
-    private func read(_ id: String) async throws -> IndexEntry.Content? {
+    private func read(_ id: String, after header: EntryHeader?) async throws -> IndexEntry.Content? {
         let cluster = services.searchClient
         guard let conversation = try await cluster.conversationIfPresent(id), !conversation.isErased,
             conversation.mediaTypeValue != .workitem
         else { return nil }
-        let hasMessages = conversation.messageCount ?? 0 > 0
-        var content = IndexEntry.Content(
-            conversation,
-            messages: hasMessages
-                ? try await cluster.messageList(in: id, limit: IndexEntry.messageLimit) : MessageList(items: []))
-        content.messages = try await services.current(content.messages, in: conversation)
+        let known = header?.lastNumber ?? 0
+        var read = MessageList(items: [])
+        if conversation.messageCount ?? 0 > known {
+            read = try await cluster.messageList(in: id, after: known, limit: IndexEntry.messageLimit)
+        }
+        var content = IndexEntry.Content(conversation, messages: read, after: header)
+        if content.lastNumber > 0 {
+            let context = try await services.context(of: conversation, quotesAfter: .max)
+            content.messages = content.messages.filter(context.isCurrent)
+            content.withdrawn = context.messages.filter { $0.replacedBy != nil || $0.isDeleted }.map(\.number)
+        }
         if let customer = conversation.customerId { content.customers = try await cluster.customerRecords([customer]) }
         if let primary = content.customers.first?.mergedInto {
             content.customers += try await cluster.customerRecords([primary])

@@ -6,7 +6,7 @@ import TandemSDK
 
 /// Queues the conversations that events have changed, with one statement for a batch.
 struct SearchConsumer: FeedConsumer {
-    /// The messages of this period share one indexing, which rewrites the whole entry.
+    /// The messages of this period share one indexing. The ``IndexQueue`` extends it for a long entry.
     private static let messageDelay: TimeInterval = 45
     /// These change nothing that the index stores, or reach it through ``SearchData``.
     private static let ignored: Set<EventType> = [

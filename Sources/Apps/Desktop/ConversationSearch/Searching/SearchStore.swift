@@ -9,7 +9,7 @@ struct SearchStore {
     /// The most unreadable or damaged conversations that a response names.
     private static let namedLimit = 20
     private static let columns: SQL = """
-        conversation AS id, sort_key, division, state, media AS media_type, channel, queue, customer, subject, passages,
+        conversation AS id, sort_key, division, state, media AS media_type, channel, queue, customer, subject,
         \(sql: SortKey.sqlTime) AS time, \(raw: ReportDimension.queue.label(of: "queue")) AS queue_name,
         agents[cardinality(agents)] AS agent,
         \(raw: ReportDimension.agent.label(of: "agents[cardinality(agents)]")) AS agent_name, NULL AS snippet,
@@ -33,14 +33,16 @@ struct SearchStore {
         let rows = try await SortKey.index.newest(
             where: (["true"] + request.text.conditions + filters).joined(" AND "), keys: request.keys,
             limit: request.limit + 1,
-            result:
-                "SELECT \(sql: Self.columns) FROM search_conversations AS entry WHERE \(sql: rechecks.joined(" AND "))",
+            result: """
+                SELECT \(sql: Self.columns), \(sql: Shortlist.json(for: request.text)) AS shortlist
+                FROM search_conversations AS entry WHERE \(sql: rechecks.joined(" AND "))
+                """,
             in: services.database)
         let page = Array(rows.prefix(request.limit))
         var results = try await emptyResults(for: user)
         results.items = try page.decodeReadable(services) { row in
             var found = try row.decode(FoundConversation.self)
-            found.snippet = Snippet(of: try row.decode("passages"), for: request.text)
+            found.snippet = try row.decode("shortlist", as: Shortlist.self).snippet(for: request.text)
             return found
         }
         results.nextCursor = rows.count > request.limit ? try page.last?.get("sort_key") : nil

@@ -23,14 +23,7 @@ package struct Snippet: APIModel {
     package init?(of passages: [Passage], for query: TextQuery) {
         let ranks = passages.enumerated().map { index, passage in
             let words = query.clauses.isEmpty ? [] : Terms.words(of: passage.text)
-            let preference =
-                switch passage.kind {
-                case .customer, .thirdParty, .agent: 3
-                case .note, .summary: 2
-                case .system: 1
-                case .subject, .reference: 0
-                }
-            return (query.clauses.count { !$0.matches(in: words).isEmpty }, preference, index)
+            return (query.clauses.count { !$0.matches(in: words).isEmpty }, passage.kind.preference, index)
         }
         guard let (matches, preference, index) = ranks.max(by: <), matches > 0 || preference > 0 else {
             return nil

@@ -1,3 +1,4 @@
+import AppCore
 import Database
 import Foundation
 import TermSearch
@@ -46,6 +47,8 @@ package struct TextQuery: Sendable {
     var conditions: [SQL] { clauses.map(\.condition) }
     /// The conditions that a row with these terms must also meet.
     var rechecks: [SQL] { clauses.compactMap(\.recheck) }
+    /// For each clause, the position of its first match in `line`, a ``Terms/line(of:)``, or else 0.
+    var positions: [SQL] { clauses.map(\.position) }
 
     /// Lets "refunds" find "refund".
     private static func singular(_ word: String) -> String {
@@ -83,6 +86,21 @@ extension TextQuery.Clause {
         case .reference(let words):
             words.count > 2
                 ? "(strpos(words, \(Terms.line(of: words))) > 0 OR \(SearchTerm.joined(words)) = ANY(terms))" : nil
+        }
+    }
+
+    fileprivate var position: SQL {
+        switch self {
+        case .start(let words): return "strpos(line, \(String(Terms.line(of: words).dropLast())))"
+        case .phrase(let words): return "strpos(line, \(Terms.line(of: words)))"
+        case .reference(let words):
+            // Words have no character with a meaning in a pattern.
+            let joined = SearchTerm.joined(words).nonBlank ?? words.joined()
+            let pattern = "[^0-9]0*\(joined.unicodeScalars.map(String.init).joined(separator: " ?"))[^0-9]"
+            return """
+                CASE WHEN strpos(replace(line, ' ', ''), \(joined)) = 0 THEN 0
+                    ELSE coalesce(strpos(line, substring(line, \(pattern)::text)), 0) END
+                """
         }
     }
 
