@@ -1,6 +1,7 @@
 import ArgumentParser
 import ChildProcesses
 import DocumentText
+import HolidayImport
 import MailFormat
 import MessageStore
 
@@ -8,7 +9,8 @@ import MessageStore
 struct FileTaskCommand: ParsableCommand {
     static let configuration = CommandConfiguration(commandName: ChildProcess.taskCommand, shouldDisplay: false)
     private static let tasks: [any FileTask.Type] = [
-        DocumentReading.self, MailMasking.self, MAPIDecoding.self, TextFileMasking.self,
+        CardSuspicion.self, DocumentReading.self, HolidayReading.self, MailMasking.self, MAPIDecoding.self,
+        TextFileMasking.self,
     ]
 
     @Argument var name: String

@@ -25,6 +25,12 @@ struct HolidayFile: APIModel {
         let reason: String
     }
 
+    struct Unreadable: Error {
+        let reason: String
+
+        init(_ reason: String) { self.reason = reason }
+    }
+
     static let schemaName = "HolidayPreview"
     static let rules = ["pastEvents": FieldRule(note: "The events that are over, and are left out.")]
     static let byteLimit = 2 << 20
@@ -39,10 +45,10 @@ struct HolidayFile: APIModel {
     private(set) var pastEvents = 0
 
     /// - Parameter zone: the clock of the returned times.
-    /// - Throws: a 422 ``Problem`` unless the file is a whole calendar within the limits.
-    init(_ bytes: [UInt8], in zone: TimeZone, now: Date) throws {
+    /// - Throws: unless the file is a whole calendar within the limits.
+    init(_ bytes: [UInt8], in zone: TimeZone, now: Date) throws(Unreadable) {
         guard let root = icalparser_parse_string(try Self.text(of: bytes)) else {
-            throw Self.unreadable("It has no readable calendar.")
+            throw Unreadable("It has no readable calendar.")
         }
         defer { icalcomponent_free(root) }
         let isSingle = icalcomponent_isa(root) == ICAL_VCALENDAR_COMPONENT
@@ -54,7 +60,7 @@ struct HolidayFile: APIModel {
             }
             for series in Dictionary(grouping: events.indices, by: { events[$0].uid ?? "\($0)" }).values {
                 guard ContinuousClock.now < deadline, holidays.count + skipped.count <= Self.entryLimit else {
-                    throw Self.unreadable(
+                    throw Unreadable(
                         "It has more than \(Self.entryLimit) coming dates, or its repetitions take too long to "
                             + "compute. Export a calendar with only the holidays.")
                 }
@@ -87,27 +93,27 @@ struct HolidayFile: APIModel {
     }
 
     /// Returns the unfolded lines, after checking that the file is a whole calendar.
-    private static func text(of bytes: [UInt8]) throws -> String {
+    private static func text(of bytes: [UInt8]) throws(Unreadable) -> String {
         // A fold can split a character, so lines are joined before the bytes are decoded.
         let decoded: String
         do {
             decoded = try TextDecoder.decode(bytes: bytes.prefix(4).contains(0) ? bytes : unfolded(bytes))
         } catch {
-            throw unreadable("Its text cannot be read: \(error).")
+            throw Unreadable("Its text cannot be read: \(error).")
         }
         let lines = unfolded(Array(decoded.utf8)).split { $0 == 10 || $0 == 13 }.map {
             String(decoding: $0, as: UTF8.self).trimmingCharacters(in: .whitespaces)
         }.filter { !$0.isEmpty }
         guard lines.first?.uppercased() == "BEGIN:VCALENDAR" else {
-            throw unreadable("It is no iCalendar (.ics) file: it does not start with BEGIN:VCALENDAR.")
+            throw Unreadable("It is no iCalendar (.ics) file: it does not start with BEGIN:VCALENDAR.")
         }
         var depth = 0
         for line in lines {
             let name = line.prefix { $0 != ":" && $0 != ";" }.trimmingCharacters(in: .whitespaces).uppercased()
             depth += name == "BEGIN" ? 1 : name == "END" ? -1 : 0
-            guard (0...depthLimit).contains(depth) else { throw unreadable("Its BEGIN and END lines do not match.") }
+            guard (0...depthLimit).contains(depth) else { throw Unreadable("Its BEGIN and END lines do not match.") }
         }
-        guard depth == 0 else { throw unreadable("It ends in the middle of the calendar. Export it again.") }
+        guard depth == 0 else { throw Unreadable("It ends in the middle of the calendar. Export it again.") }
         return lines.joined(separator: "\r\n") + "\r\n"
     }
 
@@ -121,9 +127,5 @@ struct HolidayFile: APIModel {
             while result.last == 10 || result.last == 13 { result.removeLast() }
         }
         return result
-    }
-
-    private static func unreadable(_ reason: String) -> Problem {
-        Problem(422, "unreadable-calendar", "The calendar cannot be read", "The file was not imported. \(reason)")
     }
 }

@@ -31,7 +31,6 @@ package enum HolidayImport: Feature {
             throw Problem.malformed("The query parameter 'timeZone' must be a time zone such as Europe/Zurich.")
         }
         let bytes = try await call.bytes(limit: HolidayFile.byteLimit)
-        let now = call.services.now
-        return try await FileWork.imports.run { try HolidayFile(bytes, in: zone, now: now) }
+        return try await HolidayReading(zone: zone, now: call.services.now).read(bytes)
     }
 }

@@ -10,8 +10,8 @@ extension ArrivedMail {
     /// - Parameter mailbox: the id of the mailbox whose threads the mail may continue.
     static func masked(_ bytes: [UInt8], for mailbox: String, _ services: Services) async throws -> [UInt8] {
         let isSuspect = try await FileWork.forSize(bytes.count).run {
-            let raw = RawMail(bytes)
-            return raw.mayHaveCard || raw.mayContinueCard
+            guard bytes.count > FileWork.maskedInProcess else { return CardSuspicion().perform(on: bytes) }
+            return try CardSuspicion().performInChild(on: bytes) ?? true
         }
         guard isSuspect else { return bytes }
         let mail = try await ArrivedMail(bytes, now: services.now)

@@ -9,7 +9,7 @@ import Synchronization
 package final class FileWork: Sendable {
     /// Masking of more text than ``maskedInProcess``, in child processes.
     package static let masking = FileWork("long texts", threads: halfOfCores, waiting: 100)
-    /// PDF and Word files, in child processes.
+    /// PDF files, Word files and calendars, in child processes.
     package static let documents = FileWork("documents", threads: 4, waiting: 100)
     /// Conversions, in child processes.
     package static let pictures = FileWork("pictures", threads: halfOfCores, waiting: 200)
