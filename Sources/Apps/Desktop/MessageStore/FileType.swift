@@ -52,6 +52,7 @@ package struct FileType: Sendable {
         FileType(contentType: "image/tiff", extensions: ["tif", "tiff"]) {
             $0.starts(with: "II*\0".utf8) || $0.starts(with: "MM\0*".utf8)
         },
+        FileType(contentType: "image/bmp", extensions: ["bmp"], matches: isBMP),
     ]
     private static let audio = [
         FileType(contentType: "audio/mpeg", extensions: ["mp3"]) { $0.starts(with: "ID3".utf8) || $0.first == 0xFF },
@@ -125,6 +126,12 @@ package struct FileType: Sendable {
         let base = name.unicodeScalars.split { $0 == "/" || $0 == "\\" }.last.map(Array.init) ?? []
         let visible = base.filter { $0.properties.generalCategory != .control && !$0.properties.isBidiControl }
         return String(String.UnicodeScalarView(visible)).trimmingCharacters(in: .whitespaces)
+    }
+
+    /// A text can start with the same two letters, so it also checks the size of the second header.
+    @Sendable static func isBMP(_ content: [UInt8]) -> Bool {
+        let sizes: [UInt8] = [12, 40, 52, 56, 64, 108, 124]
+        return content.starts(with: "BM".utf8) && sizes.contains { content.dropFirst(14).starts(with: [$0, 0, 0, 0]) }
     }
 
     /// Accepts any 8-bit encoding, and UTF-16 with a byte order mark as Windows saves it.

@@ -61,15 +61,18 @@ package struct PictureCopy: Sendable, Hashable {
 
     /// Turns the picture upright, puts white behind it, and leaves out its metadata, such as the place of a photo.
     private func converted(_ content: [UInt8]) throws -> [UInt8]? {
-        let command = [
-            // Its warnings would land inside the picture.
-            "/bin/sh", "-c", #"exec "$@" 2>/dev/null"#, "sh", "/usr/bin/vips", "--vips-concurrency=1", "thumbnail",
-            ChildProcess.inheritedPath, ".jpg[Q=85,strip,background=255]", "\(side)", "--size=down",
-            "--export-profile=srgb",
-        ]
+        // libvips reads BMP only through ImageMagick, which it marks as unsafe, so Netpbm unpacks that format.
+        let isBMP = FileType.isBMP(content)
+        let unpacking = "[ -x /usr/bin/bmptopnm ] || exit 127; /usr/bin/bmptopnm \(ChildProcess.inheritedPath) | "
+        let source = isBMP ? ["thumbnail_source", "[descriptor=0]"] : ["thumbnail", ChildProcess.inheritedPath]
+        // Warnings would land inside the picture.
+        let script = "exec 2>/dev/null; " + (isBMP ? unpacking : "") + #"exec "$@""#
+        let options = [".jpg[Q=85,strip,background=255]", "\(side)", "--size=down", "--export-profile=srgb"]
+        let command = ["/bin/sh", "-c", script, "sh", "/usr/bin/vips", "--vips-concurrency=1"] + source + options
         let (status, output) = try Self.limits.run(command, on: content)
         guard status != -1, status >> 8 != 127 else {
-            throw Problem.unavailable("The server cannot convert pictures. Ask the operator to install libvips-tools.")
+            throw Problem.unavailable(
+                "The server cannot convert pictures. Ask the operator to install libvips-tools and netpbm.")
         }
         return status == 0 && !output.isEmpty ? Array(output) : nil
     }

@@ -20,5 +20,6 @@ export function isImage(contentType: string): boolean {
 
 /** Returns the address of a JPEG that the server makes of a picture which browsers cannot show, or else nothing. */
 export function pictureCopyAddress(address: string, contentType: string): string | undefined {
-  return contentType.startsWith("image/") && !isImage(contentType) ? `${address}.2048.jpg` : undefined;
+  const hasCopy = contentType.startsWith("image/") && !isImage(contentType);
+  return hasCopy ? `${address.replace(/\?.*/, "")}.2048.jpg` : undefined;
 }

@@ -84,9 +84,15 @@ struct VersionRoutes: Sendable {
 
     @Sendable private func download(_ call: Call, _ member: DocumentUser) async throws -> Response {
         let document = try await documents.document(call["id"], for: member)
-        let number = Int(call["number"]) ?? 0
+        let written = PictureCopy.original(of: call["number"])
+        let number = Int(written) ?? 0
         let file = try await store.file(ofVersion: number, of: document, in: services.database)
         let reservation = try Self.transfers.reserve(file.size, for: member.user.id)
+        guard written == call["number"] else {
+            return try await Attachments(services).response(
+                with: file.id + call["number"].dropFirst(written.count), name: document.name, type: file.contentType,
+                holding: reservation)
+        }
         guard let content = try await services.files.get(file.id) else {
             throw Problem.notFound("file of this version")
         }

@@ -14,6 +14,7 @@ const contentTypes = {
   avif: "image/avif",
   tif: "image/tiff",
   tiff: "image/tiff",
+  bmp: "image/bmp",
   mp4: "video/mp4",
   mov: "video/quicktime",
   webm: "video/webm",
