@@ -1,11 +1,21 @@
 import AppCore
 import Database
+import JSONDocuments
 import TandemSDK
 
 /// A conversation that runs on a channel account.
 package struct ChannelConversation: Sendable {
     /// The most messages of each direction whose facts are read: the newest ones.
-    static let messageLimit = 500
+    package static let messageLimit = 500
+    /// The messages that a screen shows when it opens.
+    package static let pageSize = 50
+    /// The query of a route that returns facts of messages.
+    package static let factsQuery: [Schema.Field] = [
+        .optional(
+            "after", .integer(0...1_000_000_000),
+            "Covers the messages with higher numbers, up to the newest \(messageLimit) in each direction. "
+                + "Default: the newest \(pageSize).")
+    ]
 
     package let id: String
     package let thread: ChannelThread
@@ -40,12 +50,45 @@ package struct ChannelConversation: Sendable {
 
     /// Returns the facts of the customer's messages, oldest first.
     package func received(in database: some SQLExecutor) async throws -> [ReceivedMessage] {
+        try await database.query(newest(Self.messageLimit, where: "true")).decode(ReceivedMessage.self).reversed()
+    }
+
+    /// Returns the facts of the customer's messages after a number, oldest first. It adds the older ones that a reply
+    /// answers by default: the newest, the newest from the thread's address, and the newest public one.
+    func received(after number: Int, hasPosts: Bool, in database: some SQLExecutor) async throws -> [ReceivedMessage] {
+        let conditions: [SQL] = ["true", "coalesce(details->>'from', \(thread.address)) = \(thread.address)"]
+        let targets = (conditions + (hasPosts ? ["is_public"] : [])).map { newest(1, where: $0) }
+        let queries = [newest(Self.messageLimit, where: "number > \(number)")] + targets
+        return try await database.query("\(sql: queries.joined(" UNION ")) ORDER BY number").decode()
+    }
+
+    package func received(number: Int, in database: some SQLExecutor) async throws -> ReceivedMessage? {
+        try await database.query(newest(1, where: "number = \(number)")).first?.decode(ReceivedMessage.self)
+    }
+
+    /// Returns the newest message below a number whose detail `from` is this address.
+    package func received(
+        from address: String, before number: Int = .max, in database: some SQLExecutor
+    ) async throws -> ReceivedMessage? {
+        let condition: SQL = "coalesce(details->>'from', '') = \(address) AND number < \(number)"
+        return try await database.query(newest(1, where: condition)).first?.decode(ReceivedMessage.self)
+    }
+
+    /// Returns the number after which the first page of the transcript begins, or a lower one.
+    func startOfFirstPage(in database: some SQLExecutor) async throws -> Int {
         try await database.query(
             """
-            SELECT \(sql: ReceivedMessage.columns) FROM channel_incoming
-            WHERE conversation = \(id) ORDER BY number DESC LIMIT \(Self.messageLimit)
-            """
-        ).decode(ReceivedMessage.self).reversed()
+            SELECT greatest(greatest(
+                (SELECT max(number) FROM channel_incoming WHERE conversation = \(id)),
+                (SELECT max(number) FROM channel_outgoing WHERE conversation = \(id))) - \(Self.pageSize), 0) AS start
+            """)[0].get("start")
+    }
+
+    private func newest(_ limit: Int, where condition: SQL) -> SQL {
+        """
+        (SELECT \(sql: ReceivedMessage.columns) FROM channel_incoming
+            WHERE conversation = \(id) AND \(sql: condition) ORDER BY number DESC LIMIT \(limit))
+        """
     }
 
     /// Offers the messages that were ``ChannelFailure/held`` to the adapter again.

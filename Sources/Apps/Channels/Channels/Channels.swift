@@ -167,6 +167,12 @@ package enum Channels: ServiceLineSource, AfterAgentChannel, ConsentFeature {
         "ALTER TABLE channel_outgoing ADD COLUMN open_attempts integer NOT NULL DEFAULT 0;",
         AutomaticResponses.columns,
         "DELETE FROM jobs WHERE kind IN ('channels.copyOptOut', 'channels.restoreOptOuts');",
+        "CREATE INDEX CONCURRENTLY IF NOT EXISTS channel_incoming_by_number ON channel_incoming (conversation, number)",
+        "CREATE INDEX CONCURRENTLY IF NOT EXISTS channel_replies_by_number ON channel_replies (conversation, number)",
+        """
+        CREATE INDEX CONCURRENTLY IF NOT EXISTS channel_incoming_waiting ON channel_incoming (thread, id)
+        WHERE content IS NOT NULL
+        """,
     ]
 
     package static func declare(in declarations: inout Registry.Declarations) {

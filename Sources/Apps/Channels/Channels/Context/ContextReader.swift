@@ -30,19 +30,27 @@ struct ContextReader: MessageContextSource {
         return try await ContextReader(conversation: conversation, services: services).read(quotesAfter: number)
     }
 
-    func read(quotesAfter number: Int = 0) async throws -> TranscriptContext {
+    /// - Parameter start: only later messages are read, with their other versions.
+    func read(after start: Int = 0, quotesAfter number: Int = 0) async throws -> TranscriptContext {
         let thread = conversation.thread
         // A message that has no number yet gets 0.
         let items = try await services.database.query(
             """
-            WITH item AS (
+            WITH recent AS (
+                SELECT * FROM channel_incoming WHERE conversation = \(conversation.id) AND number > \(start)
+            ), item AS (
                 SELECT coalesce(number, 0) AS number, reference, true AS is_received, details ? 'edited' AS is_edit,
                     quoted, coalesce(sent_at, time) AS time
-                FROM channel_incoming WHERE conversation = \(conversation.id)
-                    OR (thread = \(thread.id) AND content IS NOT NULL AND number IS NULL)
+                FROM (TABLE recent
+                    UNION ALL SELECT * FROM channel_incoming
+                    WHERE thread = \(thread.id) AND content IS NOT NULL AND number IS NULL
+                    UNION ALL SELECT * FROM (SELECT * FROM channel_incoming
+                        WHERE reference = ANY(ARRAY(
+                            SELECT reference FROM recent WHERE \(start > 0) AND reference <> ''))
+                        OFFSET 0) AS version WHERE conversation = \(conversation.id) AND number <= \(start)) AS incoming
                 UNION ALL SELECT number, external_id, false, false, NULL, time
                 FROM channel_parts JOIN channel_outgoing ON channel_outgoing.id = outgoing
-                WHERE conversation = \(conversation.id) AND external_id IS NOT NULL AND number IS NOT NULL)
+                WHERE conversation = \(conversation.id) AND external_id IS NOT NULL AND number > \(start))
             SELECT number, reference, is_received, is_edit, quoted FROM item
             WHERE quoted IS NOT NULL OR reference IN (SELECT reference FROM item WHERE is_edit)
                 OR EXISTS (SELECT FROM channel_marks WHERE account = \(thread.account) AND target = item.reference)

@@ -149,11 +149,11 @@ struct OutgoingStore {
     }
 
     /// Returns the numbers of the sent or failed messages that had an attempt with an unknown outcome.
-    func unconfirmed(in conversation: String) async throws -> [Int] {
+    func unconfirmed(in conversation: String, after number: Int) async throws -> [Int] {
         try await database.query(
             """
             SELECT number FROM channel_outgoing
-            WHERE conversation = \(conversation) AND state <> 'pending' AND open_attempts > 0
+            WHERE conversation = \(conversation) AND number > \(number) AND state <> 'pending' AND open_attempts > 0
             ORDER BY number DESC LIMIT \(ChannelConversation.messageLimit)
             """
         ).compactMap { try $0.optional("number", as: Int.self) }.reversed()

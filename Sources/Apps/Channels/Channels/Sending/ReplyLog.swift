@@ -66,14 +66,15 @@ struct ReplyLog {
         ).first?.json("options") ?? ReplyOptions()
     }
 
-    /// Returns the newest replies, oldest first, without their HTML.
-    func sent() async throws -> [SentReply] {
+    /// Returns the newest replies after a number, oldest first, without their HTML.
+    func sent(after number: Int) async throws -> [SentReply] {
+        let isWanted: SQL = "conversation = \(conversation) AND number > \(number)"
         let rows = try await services.database.query(
             """
             SELECT number, coalesce(options #- '{mail,html}', jsonb_build_object(
                 'visibility', CASE WHEN is_public THEN 'public' WHEN NOT is_public THEN 'private' END)) AS options
-            FROM (SELECT * FROM channel_replies WHERE conversation = \(conversation) AND number IS NOT NULL) replies
-            FULL JOIN (SELECT * FROM channel_outgoing WHERE conversation = \(conversation)) outgoing USING (number)
+            FROM (SELECT * FROM channel_replies WHERE \(sql: isWanted)) replies
+            FULL JOIN (SELECT * FROM channel_outgoing WHERE \(sql: isWanted)) outgoing USING (number)
             ORDER BY number DESC LIMIT \(ChannelConversation.messageLimit)
             """)
         return try rows.decodeReadable(SentReply.self, key: "number", services).reversed()

@@ -12,6 +12,8 @@ struct ReplyRoutes: Sendable {
     private struct ConversationChannel: APIModel {
         static let rules = [
             "address": FieldRule(note: "The customer's."),
+            "after": FieldRule(note: "The lists cover the messages with higher numbers."),
+            "received": FieldRule(note: "Also has the older messages that a reply answers by default."),
             "visibility": FieldRule(note: "The default of the next reply."),
             "windowEndsAt": FieldRule(note: "When the channel stops allowing private messages other than templates."),
             "unconfirmed": FieldRule(note: "The replies that may have arrived twice, or despite their failure."),
@@ -23,6 +25,7 @@ struct ReplyRoutes: Sendable {
         let consentReviews: [ConsentReview]
         let windowEndsAt: Date?
         let visibility: Visibility
+        let after: Int
         let received: [ReceivedMessage]
         let sent: [SentReply]
         let waiting: [WaitingReply]
@@ -54,7 +57,7 @@ struct ReplyRoutes: Sendable {
         [
             Route(
                 .get, "/conversations/{id}/channel", "Read what a conversation's channel can send",
-                access: .conversation(nil), handler: read),
+                access: .conversation(nil), query: ChannelConversation.factsQuery, handler: read),
             Route(
                 .post, "/conversations/{id}/replies", "Reply on a conversation's channel",
                 access: .conversation(.useDesktop),
@@ -80,23 +83,26 @@ struct ReplyRoutes: Sendable {
     }
 
     @Sendable private func read(_ call: Call, _ reader: ConversationReader) async throws -> ConversationChannel {
-        try await channel(of: reader.conversation, call.services)
+        try await channel(of: reader.conversation, after: call.query["after"].flatMap { Int($0) }, call.services)
     }
 
-    private func channel(of id: String, _ services: Services) async throws -> ConversationChannel {
+    private func channel(of id: String, after number: Int?, _ services: Services) async throws -> ConversationChannel {
         let gate = try await gate(of: id)
         let database = services.database
-        let sent = try await ReplyLog(conversation: id, services: services).sent()
+        let after = if let number { number } else { try await gate.conversation.startOfFirstPage(in: database) }
+        let sent = try await ReplyLog(conversation: id, services: services).sent(after: after)
+        let hasPosts = gate.context.account.capabilities.posts != nil
         let thread = gate.conversation.thread
         return try await ConversationChannel(
             account: ChannelSummary(gate.context), address: thread.address, optedOut: gate.isOptedOut,
             consentReviews: ConsentReviews(services).list(in: id),
             windowEndsAt: gate.context.account.capabilities.windowEnd(after: thread.receivedAt),
-            visibility: gate.usualVisibility(), received: gate.conversation.received(in: database),
+            visibility: gate.usualVisibility(), after: after,
+            received: gate.conversation.received(after: after, hasPosts: hasPosts, in: database),
             sent: sent, waiting: OutgoingStore(database: database).waiting(in: id),
-            unconfirmed: OutgoingStore(database: database).unconfirmed(in: id),
+            unconfirmed: OutgoingStore(database: database).unconfirmed(in: id, after: after),
             missingFiles: MissingFiles(services: services).list(in: id),
-            context: ContextReader(conversation: gate.conversation, services: services).read().messages)
+            context: ContextReader(conversation: gate.conversation, services: services).read(after: after).messages)
     }
 
     @Sendable private func reply(
@@ -163,6 +169,6 @@ struct ReplyRoutes: Sendable {
 extension ReplyRoutes: OverviewSource {
     static func overviewPart(_ services: Services) -> OverviewPart {
         let routes = ReplyRoutes(directory: ChannelDirectory(services))
-        return OverviewPart("channel") { id, _ in try await routes.channel(of: id, services).json() }
+        return OverviewPart("channel") { id, _ in try await routes.channel(of: id, after: nil, services).json() }
     }
 }

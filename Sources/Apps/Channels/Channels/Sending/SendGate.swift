@@ -91,18 +91,21 @@ struct SendGate {
     private func target(of message: OutgoingMessage) async throws -> ReceivedMessage? {
         let chosen = message.options.inReplyTo
         let isPublic = message.visibility == .public
-        let condition: SQL =
-            chosen == nil
-            ? "(conversation <> \(conversation.id) OR number < \(message.number ?? Int.max))"
-            : "conversation = \(conversation.id) AND number = \(chosen)"
-        let row = try await database.query(
-            """
-            SELECT \(sql: ReceivedMessage.columns) FROM channel_incoming
-            WHERE thread = \(conversation.thread.id) AND \(sql: condition) AND (is_public OR NOT \(isPublic))
-                AND \(sql: LostMessages.hasFacts)
-            ORDER BY conversation = \(conversation.id) DESC, id DESC LIMIT 1
-            """
-        ).first
+        func newest(where condition: SQL, by key: String) async throws -> Row? {
+            try await database.query(
+                """
+                SELECT \(sql: ReceivedMessage.columns) FROM channel_incoming
+                WHERE \(sql: condition) AND (is_public OR NOT \(isPublic)) AND \(sql: LostMessages.hasFacts)
+                ORDER BY \(raw: key) DESC LIMIT 1
+                """
+            ).first
+        }
+        let number: SQL = chosen == nil ? "number < \(message.number ?? Int.max)" : "number = \(chosen)"
+        var row = try await newest(where: "conversation = \(conversation.id) AND \(sql: number)", by: "number")
+        if row == nil, chosen == nil {
+            row = try await newest(
+                where: "thread = \(conversation.thread.id) AND conversation <> \(conversation.id)", by: "id")
+        }
         // The mailbox checks the number of a sent mail that is forwarded.
         guard row != nil || (chosen == nil && !isPublic) || message.options.mail?.action == .forward else {
             throw ChannelFailure.rejected("There is no such \(isPublic ? "public post" : "message") to reply to.")

@@ -18,7 +18,6 @@ enum ReadingRoutes {
         let reviews: [MailReview]
     }
 
-    private static let sentLimit = 500
     private static let reviewLimit = 100
     /// Bounds the originals that are in memory for parsing.
     private static let transfers = TransferBudget(total: 200 << 20, perClient: 110 << 20)
@@ -36,7 +35,7 @@ enum ReadingRoutes {
     static let routes = [
         Route(
             .get, "/conversations/{id}/mail", "Read the headers and reviews of a conversation's sent mail",
-            access: .conversation(nil), handler: list),
+            access: .conversation(nil), query: ChannelConversation.factsQuery, handler: list),
         Route(
             .get, "/conversations/{id}/files/{fileId}/mail", "Read the HTML and the quoted history of a stored mail",
             access: .conversation(nil), handler: body),
@@ -57,8 +56,10 @@ enum ReadingRoutes {
     ]
 
     @Sendable private static func list(_ call: Call, _ reader: ConversationReader) async throws -> ConversationMail {
-        try await ConversationMail(
-            sent: OutgoingMail.list(in: reader.conversation, limit: sentLimit, call.services.database),
+        let after = call.query["after"].flatMap { Int($0) }
+        let limit = after == nil ? ChannelConversation.pageSize : ChannelConversation.messageLimit
+        return try await ConversationMail(
+            sent: OutgoingMail.list(in: reader.conversation, after: after ?? 0, limit: limit, call.services.database),
             reviews: ReviewStore(call.services).list(concerning: reader.conversation, limit: reviewLimit))
     }
 

@@ -36,8 +36,9 @@ struct MailRedaction: Sendable {
         let id = target?.conversation ?? conversation
         guard let redaction = try await MailRedaction(reading: id, services) else { return target }
         try await services.database.transaction { try await redaction.apply(in: $0) }
+        guard let target else { return nil }
         return try await ChannelConversation.among([id], in: services.database).first?
-            .received(in: services.database).first { $0.number == target?.number } ?? target
+            .received(number: target.number, in: services.database) ?? target
     }
 
     /// Replaces an original that a restore is about to store, if it is older than a redaction.

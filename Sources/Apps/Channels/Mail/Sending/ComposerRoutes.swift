@@ -52,9 +52,12 @@ struct ComposerRoutes: Sendable {
             let mailbox = context.account as? Mailbox
         else { throw Problem.notFound("mailbox for this conversation") }
         let chosen = call.query["inReplyTo"].flatMap { Int($0) }
-        let target = try await conversation.received(in: services.database).last {
-            chosen == nil ? $0.isFrom(conversation.thread.address) : $0.number == chosen
-        }
+        let target =
+            if let chosen {
+                try await conversation.received(number: chosen, in: services.database)
+            } else {
+                try await conversation.received(from: conversation.thread.address, in: services.database)
+            }
         var headings: [MailHeading] = []
         if target == nil, let chosen {
             guard let sent = try await OutgoingMail.read(chosen, in: conversation.id, services.database) else {

@@ -42,7 +42,7 @@ extension MailSender {
         }
         guard !forwarded.sent.isEmpty else { throw ChannelFailure.rejected("There is no email to forward.") }
         let received = try await ChannelConversation.among([conversation], in: services.database).first?
-            .received(in: services.database).first { $0.number == next }
+            .received(number: next, in: services.database)
         forwarded.original = try await original(of: received)
         guard forwarded.original != nil else { throw Self.missing }
         return forwarded

@@ -82,7 +82,7 @@ struct MailSender: Sendable {
             return message.inReplyTo
         }
         return try await ChannelConversation.among([conversation], in: services.database).first?
-            .received(in: services.database).last { $0.isFrom(message.to) && $0.number < message.number ?? .max }
+            .received(from: message.to, before: message.number ?? .max, in: services.database)
     }
 
     private func heading(

@@ -36,14 +36,15 @@ struct OutgoingMail: APIModel {
         ).first?.optional("signature_html")
     }
 
-    /// Returns a conversation's newest mails below a message number, oldest first.
+    /// Returns a conversation's newest mails between two message numbers, oldest first.
     static func list(
-        in conversation: String, before number: Int = .max, limit: Int, _ database: some SQLExecutor
+        in conversation: String, after first: Int = 0, before number: Int = .max, limit: Int,
+        _ database: some SQLExecutor
     ) async throws -> [OutgoingMail] {
         try await database.query(
             """
-            SELECT mail FROM mail_outgoing WHERE conversation = \(conversation) AND number < \(number)
-            ORDER BY number DESC LIMIT \(limit)
+            SELECT mail FROM mail_outgoing WHERE conversation = \(conversation) AND number > \(first)
+                AND number < \(number) ORDER BY number DESC LIMIT \(limit)
             """
         ).reversed().map { try $0.json("mail") }
     }
