@@ -1,4 +1,5 @@
 import AppCore
+import Database
 import Foundation
 import TandemSDK
 
@@ -54,9 +55,7 @@ struct ClusterPeriods: Sendable {
         guard let age = try await installationAge(services), age >= standardDays else { return }
         let periods = try await ClusterPeriods(services)
         guard periods.usesDefault else { return }
-        let author = Principal(
-            id: "apps:retention", name: "Retention", clusterRoles: [.admin], divisions: ["*"], permissions: [])
-        try await services.cluster.client(for: author).saveOrganization(periods.organization)
+        try await services.cluster.client(for: .retention).saveOrganization(periods.organization)
     }
 
     func bytes(of kind: String) -> Int? { stored.first { $0.kind == kind }?.bytes }
@@ -82,6 +81,8 @@ struct ClusterPeriods: Sendable {
         }
         try await services.publishProtections()
         try await services.cluster.client(for: user).saveOrganization(changed)
+        try await Revocable.clusterPeriods(state: "\(changed.jsonText())::text")
+            .note(["organization"], services.hub, in: services.database)
         try await services.jobs.schedule(RetentionSweep.name, key: "", at: services.now)
     }
 
@@ -90,4 +91,9 @@ struct ClusterPeriods: Sendable {
         try await RetentionPeriods(in: services.database).installedAt
             .map { max(0, Int(services.now.timeIntervalSince($0)) / 86_400) }
     }
+}
+
+extension Principal {
+    static let retention = Principal(
+        id: "apps:retention", name: "Retention", clusterRoles: [.admin], divisions: ["*"], permissions: [])
 }

@@ -4,11 +4,12 @@ import httpx
 import pytest
 
 from support.api import refused
-from support.backups import back_up, roll_back, run_backup
+from support.backups import back_up, restore, roll_back, run_backup
 from support.fixtures import own_stack
 from support.history import basic_agent
 from support.quality import path_of
 from support.retention import kinds
+from support.stack import Stack
 from support.system_emails import account_email, address_of, links_in, mails_to, reader, schedule, send_now, settled
 from support.team import TeamChat, colleagues
 
@@ -16,7 +17,7 @@ stack = own_stack()
 
 
 @pytest.fixture
-def restore(stack, tmp_path):
+def go_back(stack, tmp_path):
     def run(*users):
         roll_back(stack, tmp_path)
         run_backup(stack, tmp_path, "accept", "--yes")
@@ -26,7 +27,7 @@ def restore(stack, tmp_path):
     return run
 
 
-def test_protections_periods_and_policies_keep_what_they_were_changed_to_keep(stack, quality, tmp_path, restore):
+def test_protections_periods_and_policies_keep_what_they_were_changed_to_keep(stack, quality, tmp_path, go_back):
     protected, released = quality.chats("One", "Two")
     policy = quality.policy(retain={"days": 1})
     stack.admin.put("/retention/team-chat", {"days": 30})
@@ -38,7 +39,7 @@ def test_protections_periods_and_policies_keep_what_they_were_changed_to_keep(st
     for kind in ("team-chat", "flow-runs"):
         stack.admin.put(f"/retention/{kind}", {"days": 3000})
 
-    restore(quality.admin)
+    go_back(quality.admin)
 
     reasons = [quality.interaction(each["conversation"]).get("protection") for each in (protected, released)]
     assert reasons == ["Case 17", None]
@@ -46,7 +47,7 @@ def test_protections_periods_and_policies_keep_what_they_were_changed_to_keep(st
     assert [kinds(stack)[kind]["days"] for kind in ("team-chat", "flow-runs")] == [3000, 3000]
 
 
-def test_withdrawn_shares_memberships_and_calendar_links_stay_withdrawn(stack, centre, tmp_path, restore):
+def test_withdrawn_shares_memberships_and_calendar_links_stay_withdrawn(stack, centre, tmp_path, go_back):
     chat, sam, tia = centre.chat(), basic_agent(centre, "Sam"), basic_agent(centre, "Tia")
     chat.add_note("@Sam @Tia")
     kim, lee, max = colleagues(centre, "Kim", "Lee", "Max")
@@ -59,14 +60,14 @@ def test_withdrawn_shares_memberships_and_calendar_links_stay_withdrawn(stack, c
     kim.api.call("PUT", f"{group.path}/members/{max.id}")
     renewed = chat.agent.api.post("/my-schedule/calendar-link")["url"]
 
-    restore(sam, tia, lee, max)
+    go_back(sam, tia, lee, max)
 
     assert [user.api.request("GET", f"{chat.path}/messages").status_code for user in (sam, tia)] == [404, 200]
     assert [user.api.request("GET", group.path).status_code for user in (lee, max)] == [404, 200]
     assert [httpx.get(link).status_code for link in (leaked, renewed)] == [404, 200]
 
 
-def test_reports_and_alerts_go_to_no_one_who_was_removed_or_has_stopped_them(stack, centre, tmp_path, restore):
+def test_reports_and_alerts_go_to_no_one_who_was_removed_or_has_stopped_them(stack, centre, tmp_path, go_back):
     with account_email(centre) as mail:
         ada, stu, cal = reader(centre, "Ada", ["admin"]), reader(centre, "Stu"), reader(centre, "Cal")
         kept = schedule(ada, recipients=[stu.id, cal.id], outsideAddresses=["agency@partner.example"])
@@ -82,7 +83,7 @@ def test_reports_and_alerts_go_to_no_one_who_was_removed_or_has_stopped_them(sta
         httpx.post(stop, data={"List-Unsubscribe": "One-Click"})
         stack.admin.delete("/alert-destinations/agency")
 
-        restore(ada)
+        go_back(ada)
 
         assert [(each["id"], each["nextRunAt"]) for each in ada.api.get("/report-schedules")["items"]] == [
             (kept["id"], kept["nextRunAt"])
@@ -90,3 +91,20 @@ def test_reports_and_alerts_go_to_no_one_who_was_removed_or_has_stopped_them(sta
         send_now(ada, kept)
         assert {each["recipientName"]: each["state"] for each in settled(ada, 2)} == {"Stu": "skipped", "Cal": "sent"}
         refused(stack.admin.request("GET", "/alert-destinations/agency"), 404)
+
+
+def test_a_restored_cluster_has_the_periods_that_were_lengthened_since_its_backup(tmp_path):
+    def set_periods(stack, **days):
+        for kind, length in days.items():
+            stack.admin.put(f"/retention/{kind}", {"days": length})
+
+    with Stack() as old:
+        set_periods(old, conversations=30, journeys=60)
+        back_up(old, tmp_path)
+        set_periods(old, journeys=4000, conversations=3000)
+        run_backup(old, tmp_path, "keys", "keys")
+
+    with Stack() as new:
+        restore(new, tmp_path)
+
+        assert [kinds(new)[kind]["days"] for kind in ("conversations", "journeys")] == [3000, 4000]
