@@ -44,6 +44,16 @@ public struct WorkItemListing {
         if let source = item.details.source { terms.append(.source(source)) }
         if let origin = item.details.conversation { terms.append(.created(from: origin)) }
         if let claim = item.progress.claim { terms.append(.visible(to: claim.agent)) }
+        guard isOpen else { return terms }
+        for action in item.progress.plan.pendingActions {
+            let term: IndexTerm? =
+                switch action {
+                case .moveToQueue(let queue): .escalating(to: queue)
+                case .moveToWorkbin(let workbin): .escalating(toWorkbin: workbin)
+                case .setPriority, .addPriority, .alert: nil
+                }
+            if let term, !terms.contains(term) { terms.append(term) }
+        }
         return terms
     }
 
@@ -73,6 +83,9 @@ extension IndexTerm {
     public static func visible(to id: AgentID) -> IndexTerm { IndexTerm("visible to", id.key) }
     /// Open, without an agent, and outside every bin.
     public static func waiting(in id: QueueID) -> IndexTerm { IndexTerm("waiting in queue", id.key) }
+    /// Open, with an escalation that has yet to move it there.
+    public static func escalating(to id: QueueID) -> IndexTerm { IndexTerm("escalating to queue", id.key) }
+    public static func escalating(toWorkbin id: String) -> IndexTerm { IndexTerm("escalating to workbin", id) }
     /// Open, and without an agent.
     public static func waiting(inWorkbin id: String) -> IndexTerm { IndexTerm("waiting in workbin", id) }
 }

@@ -38,6 +38,9 @@ public struct WorkPlan: Sendable, Equatable, WireValue {  // wire: since=24
     var raised: Int32 = 0  // wire: as=signed
     var raisedAt: Instant?
 
+    /// The actions of the escalations that have not fired.
+    public var pendingActions: [EscalationAction] { steps.map(\.escalation.action) }
+
     /// Creates a plan in which nothing happens.
     public init(at now: Instant) {
         clockStart = now

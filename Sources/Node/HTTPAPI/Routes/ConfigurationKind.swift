@@ -159,6 +159,7 @@ struct ConfigurationKind: Sendable {
             try await carryOut()
             return .noContent
         }
+        try await WorktypeRoutes.requireNoEscalations(.escalating(to: QueueID(id)), to: "queue", services)
         let drain = try QueueDrain(
             from: QueueID(id), to: QueueID(heir), in: centre, services.useCases, seesDivision: request.principal.sees)
         // No work moves for a removal that the centre would refuse.

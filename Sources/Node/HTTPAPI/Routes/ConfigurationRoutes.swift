@@ -26,7 +26,10 @@ enum ConfigurationRoutes {
         },
         removal: { .queue(QueueID($0), nil) },
         checkChange: { what, centre, _ in try checkCodes(what, centre) },
-        checkRemoval: { try await QueueRemoval.check(QueueID($0), in: $1, $2.system) },
+        checkRemoval: { id, centre, services in
+            try await QueueRemoval.check(QueueID(id), in: centre, services.system)
+            try await WorktypeRoutes.requireNoEscalations(.escalating(to: QueueID(id)), to: "queue", services)
+        },
         removalQuery: [
             .init(
                 name: "drainTo", schema: .identifier,

@@ -1,3 +1,4 @@
+import Cluster
 import ContactCentre
 internal import JSONDocuments
 import Primitives
@@ -21,8 +22,21 @@ enum WorktypeRoutes {
         documents: { $0.workbins }, change: { .workbin($0, $1) }, division: { $0.division },
         configure: { kind in
             kind.listers += [.agent, .channel]
-            kind.checkRemoval = { try await requireNoOpenItems(.workbin($0), in: "workbin", $2) }
+            kind.checkRemoval = { id, _, services in
+                try await requireNoOpenItems(.workbin(id), in: "workbin", services)
+                try await requireNoEscalations(.escalating(toWorkbin: id), to: "workbin", services)
+            }
         })
+
+    /// An item keeps the escalations that its worktype had when it was created.
+    static func requireNoEscalations(_ term: IndexTerm, to noun: String, _ services: APIServices) async throws {
+        // Earlier formats have no worktypes, and cannot count items.
+        guard services.node.format >= .v24 else { return }
+        let count = try await services.system.openWorkItemCount(term)
+        guard count > 0 else { return }
+        let items = "\(count) open work \(count == 1 ? "item" : "items")"
+        throw Problem.conflict("The \(noun) is in use: an escalation can still move \(items) to it")
+    }
 
     private static func requireNoOpenItems(_ term: IndexTerm, in noun: String, _ services: APIServices) async throws {
         let count = try await services.system.openWorkItemCount(term)

@@ -148,3 +148,20 @@ def test_agents_do_not_see_the_completion_call(centre, work):
 
     assert work.source.get(path)["completion"]["webhook"] == "order-sync"
     assert not any("completion" in each for each in [agent.get(path), *agent.get("/worktypes")["items"]])
+
+
+def test_the_target_of_a_removed_escalation_stays_until_the_older_tasks_end(centre, work):
+    queue, workbin = centre.queue("Late"), work.workbin("Later")
+    moves = [{"action": "moveToQueue", "queue": queue}, {"action": "moveToWorkbin", "workbin": workbin}]
+    item = work.item(work.worktype(escalations=[move | {"afterSeconds": 86_400} for move in moves]))
+    work.worktype()
+    paths = [f"/queues/{queue}", f"/workbins/{workbin}"]
+    until(work.listed, "the task to be listed")
+
+    for path in [*paths, f"/queues/{queue}?drainTo={work.queue}"]:
+        assert "can still move 1 open work item" in refused(centre.admin.request("DELETE", path), 409)["detail"]
+
+    work.source.post(f"/workitems/{item}/cancel", {})
+    until(lambda: not work.listed(), "the task to end")
+    for path in paths:
+        centre.admin.delete(path)
