@@ -18,6 +18,11 @@ package struct DataActionRunner: Sendable {
         try await actions.document(id, usableFrom: division).map(DataActionContract.init)
     }
 
+    /// Returns a text that changes with the action, for a caller that reuses its results.
+    package func definition(of id: String, from division: String?) async throws -> String? {
+        try await actions.document(id, usableFrom: division)?.jsonText()
+    }
+
     /// Returns an object with every declared output, within the action's time limit. Do not call it in a transaction.
     /// - Parameter attemptSeconds: makes one attempt with this time limit, for a caller that retries by itself.
     /// - Throws: `CancellationError`, or an error of Tandem's own database before anything was sent.

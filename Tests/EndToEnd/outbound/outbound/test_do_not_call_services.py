@@ -6,7 +6,7 @@ from support.action_flow import open_alerts
 from support.api import pointers, refused
 from support.dncscrub import REGISTERED, WIRELESS, DNCScrub, american_numbers
 from support.json_server import JsonServer, Reply
-from support.notifications import number_fixture
+from support.notifications import Notification, number_fixture
 from support.waiting import until
 
 pytestmark = pytest.mark.moves_clock
@@ -125,6 +125,20 @@ def test_any_other_service_is_asked_through_a_data_action(centre, outbound, sms)
     assert pointers(centre.admin.request("PUT", f"/do-not-contact-lists/{centre.id('Unfit')}", body)) == [
         "/providerAction"
     ]
+
+
+def test_a_corrected_data_action_is_asked_again(centre, outbound, sms):
+    [number] = american_numbers(1)
+    with Registry(centre) as registry:
+        registry.statuses = {number: "LISTED"}
+        mistaken = {"outputs": [{"name": "allowed", "type": "boolean", "value": "true"}]}
+        centre.create("data-actions", "Certify", **registry.document | mistaken)
+        outbound.do_not_contact("Registry", providerAction=registry.action)
+        assert Notification(sms, number).expect("doNotContact", "sent", "delivered")["result"] != "doNotContact"
+
+        centre.create("data-actions", "Certify", **registry.document)
+
+        assert Notification(sms, number).expect("doNotContact", "sent", "delivered")["result"] == "doNotContact"
 
 
 def test_the_evidence_is_exported_stays_in_its_division_and_is_erased(stack, centre, other_centre, service):

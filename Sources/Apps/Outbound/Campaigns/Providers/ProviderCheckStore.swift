@@ -1,4 +1,5 @@
 import AppCore
+import DataActions
 import Database
 import Foundation
 import JSONDocuments
@@ -33,11 +34,12 @@ struct ProviderCheckStore {
 
     /// Returns the latest answer for each address that has one which is still valid.
     func valid(for addresses: [String], _ question: DoNotContactProviders.Question) async throws -> [ProviderCheck] {
-        try await services.database.query(
+        let settings = try await settings(question)
+        return try await services.database.query(
             """
             SELECT * FROM (
                 SELECT DISTINCT ON (address) * FROM do_not_contact_checks
-                WHERE address = ANY(\(addresses)) AND settings = \(settings(question)) ORDER BY address, id DESC) AS latest
+                WHERE address = ANY(\(addresses)) AND settings = \(settings) ORDER BY address, id DESC) AS latest
             WHERE valid_until > \(services.now)
             """
         ).decode(ProviderCheck.self)
@@ -57,11 +59,12 @@ struct ProviderCheckStore {
             ]
             return .object(fields.compactMap { name, text in text.map { .init(name, .text($0)) } })
         }
+        let settings = try await settings(question)
         let columns: SQL = "address, outcome, reason, retry_at, valid_until, response"
         return try await services.database.query(
             """
             INSERT INTO do_not_contact_checks (\(sql: columns), list, division, settings, channel, time, provider, asked_by)
-            SELECT \(sql: columns), \(id), \(list.division), \(settings(question)), \(question.channel.rawValue), \(now),
+            SELECT \(sql: columns), \(id), \(list.division), \(settings), \(question.channel.rawValue), \(now),
                 \(list.providerName), \(question.asker)
             FROM json_populate_recordset(NULL::do_not_contact_checks, \(JSONValue.list(rows).encodedText)) RETURNING *
             """
@@ -84,13 +87,15 @@ struct ProviderCheckStore {
             "SELECT * FROM do_not_contact_checks WHERE \(sql: terms.joined(" AND ")) ORDER BY id DESC LIMIT \(limit)")
     }
 
-    /// Identifies everything that an answer depends on, so that a changed list reuses none.
-    private func settings(_ question: DoNotContactProviders.Question) -> String {
+    /// Identifies everything that an answer depends on, so that a changed list or data action reuses none.
+    private func settings(_ question: DoNotContactProviders.Question) async throws -> String {
+        var action = list.providerAction
+        if let id = action { action = try await DataActionRunner(services).definition(of: id, from: list.division) }
         let scrub = list.dncScrub.map {
             "\($0.project ?? "")/\($0.campaign ?? "") \([$0.allowsWireless, $0.ignoresCallingHours, $0.allowsOtherCountries])"
         }
         let parts = [
-            id, list.serviceURL, list.providerAction, scrub, "\(list.cacheTime)", question.channel.rawValue,
+            id, list.serviceURL, action, scrub, "\(list.cacheTime)", question.channel.rawValue,
             "\(question.isManual)",
         ]
         return parts.map { $0 ?? "" }.joined(separator: "\0").digest
