@@ -71,18 +71,15 @@ struct ContentQuery: APIModel {
         return parts.map { "strpos(\(sql: column), \($0)) > 0" }.joined(" AND ")
     }
 
-    /// Returns the position of the line that shows the match best.
-    func bestLine(in lines: [TranscriptLine]) -> Int? {
-        let words = words
-        let roots = Set(roots)
-        let scores = lines.map { line -> Int in
-            guard speaker == .anyone ? line.speaker != .system : speaker.rawValue == line.speaker.rawValue else {
-                return 0
-            }
-            return roots.isEmpty
-                ? (Terms.words(of: line.text).contains(words) ? 1 : 0)
-                : roots.intersection(Terms.roots(of: line.text)).count
+    /// How well a line with the columns `speaker` and `words` shows the match. It is 0 without one.
+    var lineScore: SQL {
+        func has(_ part: String) -> SQL { "strpos(words, \(part)) > 0" }
+        // A root is a word's first five letters, or a shorter word without its plural s.
+        let forms: [SQL] = Set(roots).sorted().map { root in
+            root.count < 5 ? [has(" \(root) "), has(" \(root)s ")].joined(" OR ") : has(" \(root)")
         }
-        return scores.max().flatMap { $0 > 0 ? scores.firstIndex(of: $0) : nil }
+        let matches: [SQL] = (forms.isEmpty ? [has(Terms.line(of: words))] : forms).map { "(\(sql: $0))::integer" }
+        let isSpeaker: SQL = speaker == .anyone ? "true" : "speaker = \(speaker.rawValue)"
+        return "CASE WHEN words IS NOT NULL AND \(sql: isSpeaker) THEN \(sql: matches.joined(" + ")) ELSE 0 END"
     }
 }

@@ -45,16 +45,11 @@ struct SearchRoutes: Sendable {
     ) async throws -> ItemList<InteractionHit> {
         let store = TranscriptStore(stores.services)
         let page = try await store.search(search, for: user)
-        let transcripts = try await store.read(page.items.map(\.id))
+        let shown = try await store.shownLines(of: page.items.map(\.id), for: search)
         let missing = try await CoverageStore(stores.services).missingSeconds(in: page.items.map(\.id))
         return page.map { interaction in
-            let lines = transcripts[interaction.id]?.lines ?? []
-            let line =
-                search.wanted.first?.bestLine(in: lines) ?? lines.firstIndex {
-                    $0.topics.contains(where: search.topics.contains)
-                } ?? lines.firstIndex { $0.speaker == .customer }
-            return InteractionHit(
-                interaction: interaction, line: line, passage: line.map { lines[$0] },
+            InteractionHit(
+                interaction: interaction, line: shown[interaction.id]?.position, passage: shown[interaction.id]?.line,
                 missingScreenSeconds: missing[interaction.id])
         }
 

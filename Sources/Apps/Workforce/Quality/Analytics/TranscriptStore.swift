@@ -10,6 +10,13 @@ struct TranscriptStore {
         let transcript: Transcript
     }
 
+    /// The line of a transcript that a search result shows.
+    struct ShownLine: Decodable {
+        let interaction: Int
+        let position: Int
+        let line: TranscriptLine
+    }
+
     let services: Services
     let database: any SQLExecutor
 
@@ -105,6 +112,35 @@ struct TranscriptStore {
             )
             : try await find(search.wanted, where: filter, before: before, limit: search.limit + 1)
         return try ItemList(rows: rows, limit: search.limit, services)
+    }
+
+    /// Returns of each transcript the line with the words, or else the first with a topic, or else the customer's first.
+    /// PostgreSQL chooses it by the stored words, so that no other line is sent.
+    func shownLines(of interactions: [Int], for search: InteractionSearch) async throws -> [Int: ShownLine] {
+        let said: [SQL] = ["customer", "agent"].map { speaker in
+            """
+            SELECT '\(raw: speaker)' AS speaker, * FROM unnest(string_to_array(\(raw: speaker)_words, '|'))
+                WITH ORDINALITY AS own (words, turn)
+            """
+        }
+        let hasTopic: SQL = search.topics.isEmpty ? "false" : "(line->'topics')::jsonb ?| \(search.topics)::text[]"
+        let lines = try await database.query(
+            """
+            SELECT interaction, place - 1 AS position, line FROM quality_transcripts, LATERAL (
+                SELECT place, line FROM (
+                    SELECT place, line, speaker, \(sql: search.wanted.first?.lineScore ?? "0") AS score,
+                        \(sql: hasTopic) AS has_topic
+                    FROM (SELECT place, line, line->>'speaker' AS speaker,
+                            row_number() OVER (PARTITION BY line->>'speaker' ORDER BY place) AS turn
+                        FROM json_array_elements(CASE WHEN json_typeof(transcript->'lines') = 'array'
+                            THEN transcript->'lines' END) WITH ORDINALITY AS own (line, place)) AS numbered
+                    LEFT JOIN (\(sql: said.joined(" UNION ALL "))) AS said USING (speaker, turn)) AS scored
+                WHERE score > 0 OR has_topic OR speaker = 'customer'
+                ORDER BY score DESC, (score = 0 AND has_topic) DESC, place LIMIT 1) AS best
+            WHERE interaction = ANY(\(interactions.map { "\($0)" })::bigint[])
+            """
+        ).decodeReadable(ShownLine.self, key: "interaction", services)
+        return Dictionary(lines.map { ($0.interaction, $0) }) { first, _ in first }
     }
 
     private func find(
