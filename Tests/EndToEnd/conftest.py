@@ -37,6 +37,7 @@ from support.stack import Stack
 from support.telephony.pbx import Pbx
 from support.work import Work
 from support.workforce import Workforce
+from support.zone import ZONE
 
 FAILURES = ROOT / ".build/end-to-end"
 
@@ -44,6 +45,7 @@ FAILURES = ROOT / ".build/end-to-end"
 resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
 
 Stack.shards = 4
+Stack.time_zone = ZONE.key
 # Flows and bots respond to each message at once. `test_turns.py` tests the wait for the rest of a turn.
 os.environ["TANDEM_TURN_PAUSE_SECONDS"] = "0"
 

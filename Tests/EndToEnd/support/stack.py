@@ -33,6 +33,8 @@ class Stack:
 
     # The tests set this, because fewer shards are cheaper. Benchmarks keep the product's default.
     shards: int | None = None
+    # The organization's zone in a new installation without the sample.
+    time_zone: str | None = None
     # A command that starts `tandemctl dev`, which it gets as further arguments.
     launcher: Sequence[str] = ()
     # Whether calls are refused for load. The tests' machine is usually overloaded.
@@ -111,6 +113,8 @@ class Stack:
         self._wait_for_asterisk()
         if is_new and "--sample" not in self._options:
             self._wait_for_feed_positions()
+            if self.time_zone:
+                self.api("admin").put("/organization", {"timeZone": self.time_zone})
 
     def _wait_for_feed_positions(self) -> None:
         """Earlier releases report ready before their consumers run, which then miss a quick test's first events."""
