@@ -1,15 +1,16 @@
 """Gamification profiles, coaching appointments and learning modules in the test's division."""
 
-from datetime import UTC, date, datetime, timedelta
+from datetime import date, datetime, timedelta
 from functools import cached_property
 
 from support.api import Api, Json
 from support.centre import Centre
 from support.users import User
+from support.zone import ZONE
 
 
 def today() -> date:
-    return datetime.now(UTC).date()
+    return datetime.now(ZONE).date()
 
 
 def inbox(user: User) -> list[tuple[str, str]]:

@@ -1,7 +1,7 @@
 """Records calls on a stack with a test clock, and replays them."""
 
-from datetime import datetime
-from zoneinfo import ZoneInfo
+import math
+from datetime import datetime, time, timedelta
 
 import pytest
 
@@ -9,6 +9,7 @@ from support.api import Api, Json
 from support.centre import Centre
 from support.stack import Stack
 from support.waiting import until, until_equal
+from support.zone import ZONE
 
 
 def advance(stack: Stack, seconds: int) -> datetime:
@@ -17,11 +18,11 @@ def advance(stack: Stack, seconds: int) -> datetime:
 
 
 def start_morning(stack: Stack) -> dict[str, str]:
-    """Moves the clock to the next full hour. Returns the date and a time zone in which it is then 09:00."""
-    now = advance(stack, 3600 - int(advance(stack, 0).timestamp()) % 3600)
-    # Etc/GMT+N is N hours behind UTC.
-    zone = f"Etc/GMT{(now.hour + 3) % 24 - 12:+d}"
-    return {"date": now.astimezone(ZoneInfo(zone)).date().isoformat(), "timeZone": zone}
+    """Moves the clock to the next 09:00 in the organization's zone. Returns the date and that zone."""
+    now = advance(stack, 0)
+    morning = datetime.combine((now.astimezone(ZONE) + timedelta(hours=15)).date(), time(9), ZONE)
+    advance(stack, math.ceil(morning.timestamp() - now.timestamp()))
+    return {"date": morning.date().isoformat(), "timeZone": ZONE.key}
 
 
 def phone_agent(centre: Centre, name: str, skills: dict[str, int], *queues: str) -> str:

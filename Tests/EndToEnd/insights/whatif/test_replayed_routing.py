@@ -26,9 +26,6 @@ class Morning:
     """The queue Sales from 09:00, whose agents answer at once."""
 
     def __init__(self, centre):
-        # The review replays days of the organization's zone, so the calls must not span its midnight.
-        if advance(centre.stack, 0).hour >= 22:
-            centre.stack.advance(hours=3)
         self.centre, self.day, self.queue = centre, start_morning(centre.stack), centre.id("Sales")
 
     def open(self, *names, **fields):
@@ -88,17 +85,18 @@ def test_a_call_waits_for_its_agent_while_a_colleague_is_free(centre, morning, t
     assert morning.review(WAIT, "queues", "Sales", routing=stages(120)) == [300, 60]
 
 
-def test_a_transfer_waits_for_an_agent_who_is_no_member(centre, morning):
-    ann, _ = morning.open("Ann", "Cy", routing=stages(900))
-    bob = phone_agent(centre, "Bob", {})
-    set_on_queue(centre, bob)
-    busy, passed = (morning.call("connected", routing={"direct": agent}) for agent in (bob, ann))
-    morning.act(passed, "transfer", "waiting", after=100, agent=bob)
-    finish(centre, busy, 600)
-    finish(centre, passed, 100)
+def test_a_transfer_occupies_the_colleague_and_is_no_wait_in_the_queue(centre, morning):
+    ann, cy = morning.open("Ann", "Cy", routing=stages(900))
+    passed = morning.call("connected", routing={"direct": ann})
+    advance(centre.stack, 100)
+    centre.admin.post(f"/conversations/{passed}/transfer", {"agent": cy})
+    until(lambda: (cy, "connected") in centre.offers_made(passed), "Cy to take the call")
+    waiting = morning.call("waiting", routing={"direct": cy})
+    finish(centre, passed, 600)
+    finish(centre, waiting, 100)
     wait_until_reported(centre, morning.day, handled=3)
 
-    assert morning.review(WAIT, "queues", "Sales", routing=stages(90)) == [200, 30]
+    assert morning.review(WAIT, "queues", "Sales", routing=stages(90)) == [300, 45]
 
 
 def test_a_label_limits_an_agent_who_has_room_for_more_chats(centre, morning):

@@ -8,7 +8,7 @@ from support.admin_page import pick, review
 from support.api import pointers, refused
 from support.browser import assert_accessible
 from support.waiting import until_equal
-from support.what_if import advance, phone_agent
+from support.what_if import phone_agent
 from support.what_if_day import recorded_day, supervisor
 
 pytestmark = pytest.mark.moves_clock
@@ -16,9 +16,6 @@ pytestmark = pytest.mark.moves_clock
 
 @pytest.fixture(scope="module")
 def day(stack, site):
-    # The review replays days of the organization's zone, so the calls must not span its midnight.
-    if advance(stack, 0).hour >= 21:
-        stack.advance(hours=4)
     with recorded_day(stack, site, "Business French") as recorded:
         recorded.centre.queue("Unrelated")
         yield recorded

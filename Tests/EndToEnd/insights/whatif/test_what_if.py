@@ -215,7 +215,6 @@ def test_work_from_before_midnight_is_part_of_the_day(stack, centre):
     start_morning(stack)
     queue = centre.queue("Mail", autoAnswer=True, mediaTypes=["email"])
     first, _ = (call(centre, queue, "waiting", mediaType="email") for _ in range(2))
-    advance(stack, 10 * 3600)
     request = start_morning(stack)
     set_on_queue(centre, phone_agent(centre, "Ann", {}, queue))
     centre.wait_for_state(first, "connected")

@@ -99,7 +99,7 @@ def test_the_language_of_a_customers_record_chooses_the_flows(centre):
     queue, address = centre.queue(), centre.email("greta")
     centre.customer("Greta", emails=[address], divisions=[centre.division], attributes={"language": "de-AT"})
     flow = topic_flow(centre, queue, translations={"de": GERMAN})
-    visitor = centre.visitor(centre.deployment(queue, flow=flow), email=address)
+    visitor = centre.visitor(centre.deployment(queue, flow=flow, routeByClaim=True), email=address)
     visitor.say("Hallo")
     expect_question(visitor, "Thema?", "Bestellungen", "Rechnungen", "Deutsch")
 

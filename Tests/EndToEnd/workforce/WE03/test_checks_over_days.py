@@ -1,6 +1,6 @@
 """WE03: the checks that move the clock or use gamification's switch, which applies to the whole organization."""
 
-from datetime import UTC, datetime, time, timedelta
+from datetime import datetime, time, timedelta
 
 import pytest
 
@@ -10,6 +10,7 @@ from support.performance import inbox
 from support.report_api import wait_for_totals
 from support.report_work import arrive, finish
 from support.waiting import until, until_equal
+from support.zone import ZONE
 
 stack = own_stack(test_clock=True)
 
@@ -17,17 +18,19 @@ ANY_WORK = {"handled": [{"points": 100}]}
 
 
 def now(stack):
-    return datetime.fromisoformat(stack.admin.post("/cluster/test-clock", {"advanceSeconds": 0})["now"])
+    return datetime.fromisoformat(stack.admin.post("/cluster/test-clock", {"advanceSeconds": 0})["now"]).astimezone(
+        ZONE
+    )
 
 
 def advance_to(stack, moment):
-    stack.advance(int((moment - now(stack)).total_seconds()))
+    stack.advance(int(moment.timestamp() - now(stack).timestamp()))
 
 
 def next_morning(stack):
-    """Moves the clock to 09:00 UTC of the next day, and returns that day."""
+    """Moves the clock to 09:00 of the next day, and returns that day."""
     day = now(stack).date() + timedelta(1)
-    advance_to(stack, datetime.combine(day, time(9), UTC))
+    advance_to(stack, datetime.combine(day, time(9), ZONE))
     return day
 
 
@@ -195,7 +198,7 @@ def test_WE03_check_11_a_new_member_of_the_queue_is_assigned_overnight(stack, ce
     ann, ben, rule = centre.agent("Ann", queue), centre.agent("Ben"), {"include": {"queues": [queue]}}
     module = performance.module(rule=rule)
     until_equal(lambda: performance.assignees(module), {ann.id})
-    night = datetime.combine(day + timedelta(1), time(2), UTC)
+    night = datetime.combine(day + timedelta(1), time(2), ZONE)
 
     centre.admin.put(f"/queues/{queue}/members/{ben.id}", {})
     advance_to(stack, night - timedelta(minutes=10))

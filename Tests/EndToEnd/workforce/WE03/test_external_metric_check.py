@@ -1,6 +1,6 @@
 """WE03: points for the results of another system. They need gamification's switch, and the clock."""
 
-from datetime import UTC, datetime, time, timedelta
+from datetime import datetime, time, timedelta
 
 import pytest
 from playwright.sync_api import expect
@@ -11,6 +11,7 @@ from support.browser import assert_accessible
 from support.fixtures import own_stack
 from support.import_screen import ImportScreen
 from support.waiting import until_equal
+from support.zone import ZONE
 
 stack = own_stack(test_clock=True)
 
@@ -19,11 +20,11 @@ BANDS = [{"atLeast": 1000, "points": 100}, {"atLeast": 500, "points": 50}, {"poi
 
 @pytest.fixture(scope="module")
 def today(stack):
-    """Gamification has been on for a week, and it is noon in UTC."""
+    """Gamification has been on for a week, and it is noon."""
     stack.admin.put("/gamification", {"active": True})
     now = datetime.fromisoformat(stack.admin.post("/cluster/test-clock", {"advanceSeconds": 0})["now"])
-    day = now.date() + timedelta(7)
-    stack.advance(int((datetime.combine(day, time(12), UTC) - now).total_seconds()))
+    day = now.astimezone(ZONE).date() + timedelta(7)
+    stack.advance(int((datetime.combine(day, time(12), ZONE) - now).total_seconds()))
     return day
 
 

@@ -9,6 +9,7 @@ from support.api import pointers, refused
 from support.performance import inbox, today
 from support.report_api import report
 from support.waiting import until, until_equal
+from support.zone import ZONE
 
 
 def test_WE03_check_10_a_rule_includes_a_queue_and_excludes_a_skill(centre, performance):
@@ -24,7 +25,9 @@ def test_WE03_check_10_a_rule_includes_a_queue_and_excludes_a_skill(centre, perf
 
     assert until(lambda: performance.assignees(module), "the assignments") == {ann.id, ben.id}
     [assignment] = ann.api.get("/learning-assignments")["items"]
-    assert assignment["due"] == str(datetime.fromisoformat(assignment["assignedAt"]).date() + timedelta(7))
+    assert assignment["due"] == str(
+        datetime.fromisoformat(assignment["assignedAt"]).astimezone(ZONE).date() + timedelta(7)
+    )
     assert inbox(ann) == [("A learning module is assigned to you", f"/activity/learning/{assignment['id']}")]
     assert excluded.api.get("/learning-assignments")["items"] == inbox(excluded) == []
 
