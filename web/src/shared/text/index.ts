@@ -10,6 +10,7 @@ export * from "./format";
 export { describeCause } from "./handOver";
 export { language } from "./language";
 export { describeContactClass, mediumName } from "./media";
+export { readName } from "./personName";
 export { type CatalogueIndex, readCatalogue } from "./readCatalogue";
 export { containsTyped, searchKey, wordsKey } from "./searchKey";
 export * from "./serverTexts";

@@ -1,4 +1,5 @@
 import personIcon from "icons/person-fill.svg";
+import { readName } from "../text/personName";
 import { StatusDot, type Tone } from "./Badge";
 import { Icon } from "./Icon";
 import "./Avatar.css";
@@ -33,6 +34,8 @@ export function Avatar({ name, icon = personIcon, size = "medium", status }: Ava
 }
 
 function initials(name: string): string {
-  const letters = name.split(/\s+/).flatMap((word) => /\p{L}/u.exec(word) ?? []);
+  const letters = readName(name)
+    .full.split(" ")
+    .flatMap((word) => /\p{L}/u.exec(word) ?? []);
   return ((letters[0] ?? "") + (letters.length > 1 ? letters.at(-1) : "")).toUpperCase();
 }

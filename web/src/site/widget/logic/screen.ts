@@ -19,6 +19,8 @@ export interface Situation {
   isSignInRefused?: boolean;
   /** Whether an accepted offer replaces the choice of a topic. */
   hasOffer: boolean;
+  /** The id of the topic that the visitor has chosen. */
+  topic?: string;
 }
 
 /** The parts of the panel that depend on the state of the chat. @internal */
@@ -40,17 +42,24 @@ function waitText(seconds: number): string {
     : plural("Expected wait: about {count} hour", "Expected wait: about {count} hours", Math.round(seconds / 3600));
 }
 
-function statusLines(settings: Settings, status: Status): string[] {
+/** Whether nobody is on queue for the visitor's conversation, or for the one that they are about to start. */
+function isUnstaffed({ settings, status, hasOffer, topic }: Situation): boolean {
+  if (status.state !== "new") return !!status.unstaffed;
+  const topics = settings.topics.filter(({ id }) => !topic || id === topic);
+  return !hasOffer && topics.length > 0 && topics.every(({ unstaffed }) => unstaffed);
+}
+
+function statusLines(settings: Settings, status: Status, isAway: boolean): string[] {
   const isChat = settings.mode === "chat";
   const agent = status.agentName ?? t("Support");
   switch (status.state) {
     case "new":
-      return [settings.open ? t("We are here to help") : t("We are away right now")];
+      return [settings.open && !isAway ? t("We are here to help") : t("We are away right now")];
     case "selfService":
       return [t("Chatting with our automated assistant")];
     case "waiting":
-      if (!status.position || (!isChat && !settings.open))
-        return [isChat ? t("Finding someone to help you…") : t("We will reply here as soon as we can")];
+      if (isAway || !status.position || (!isChat && !settings.open))
+        return [isChat && !isAway ? t("Finding someone to help you…") : t("We will reply here as soon as we can")];
       return [
         status.position <= 1
           ? t("You are next in the queue")
@@ -100,6 +109,7 @@ export function screen(situation: Situation): Screen {
   else if (session === "none" && hasForm) stage = "form";
 
   const showsClosed = !settings.open && (isChat ? !isInProgress : status.state !== "connected");
+  const isAway = isUnstaffed(situation);
   let notice = "";
   const outage = outageNotice(situation);
   if (isReconnecting && !situation.isDelayed)
@@ -110,9 +120,10 @@ export function screen(situation: Situation): Screen {
   else if (situation.isSignInRefused)
     notice = t("We could not confirm your sign-in, so your earlier messages are hidden. Sign in again to see them.");
   else if (hasExpired) notice = t("Your earlier conversation has expired. You can start a new one.");
+  else if (isAway) notice = t("Nobody is available right now. Leave us a message, and we will reply here.");
 
   const delay = situation.isBusy ? t("Very busy") : t("Temporarily unavailable");
-  const lines = outage && status.state === "new" ? [delay] : statusLines(settings, status);
+  const lines = outage && status.state === "new" ? [delay] : statusLines(settings, status, isAway);
   return {
     stage,
     statusLines: stage === "loading" ? [t("Loading…")] : lines,

@@ -6,6 +6,7 @@ const rareEverywhere = [
   ...["apiUrl", "contentUrl", "tokenUrl", "consentKeywords", "content", "carrier"],
   ...["routing.language", "routing.skills", "routing.priority", "routing.keywordRules", "routing.lastAgent"],
   ...["routing.emergencyMessage", "translations", "routing.customerLanguage", "routing.translations"],
+  "routing.repeatResponseHours",
 ];
 
 /** Further rare fields of each kind, by their path. */

@@ -82,6 +82,7 @@ const shownElsewhere = [
   "subject",
   "visitorName",
   "channelThread",
+  "withheldAttributes",
   "timeZone",
   "language",
   "languageSkill",

@@ -17,6 +17,18 @@ test("placeholders without a value stay, and values are not expanded again", () 
   );
 });
 
+test("the record's name and a flow's findings fill a placeholder only after a proof", () => {
+  const attributes = { tier: "Gold", order: "17", withheldAttributes: "tier" };
+  const filled = (identity) => {
+    const data = { conversation: { queue: "sales", attributes, ...identity }, names, customer: { name: "Berg, Anna" } };
+    const template = "{{customer.firstName|there}}/{{attributes.tier|-}}/{{attributes.order}}";
+    return fillPlaceholders(template, placeholderValues(data, "Ann Lee"));
+  };
+  assert.equal(filled({ customerBasis: "senderAddress" }), "there/-/17");
+  assert.equal(filled({ customerBasis: "account", customerProved: true }), "Anna/-/17");
+  assert.equal(filled({ customerBasis: "agent", customerProved: true }), "Anna/Gold/17");
+});
+
 test("a fallback replaces only a missing value", () => {
   const values = placeholderValues({ conversation: { queue: "sales" }, names }, "Ann Lee");
   assert.equal(fillPlaceholders("Hi {{customer.firstName|there}}, {{agent.firstName|we}}", values), "Hi there, Ann");

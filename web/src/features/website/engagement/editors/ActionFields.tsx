@@ -3,6 +3,7 @@ import type { ActionMap } from "../../../../shared/api/generated";
 import {
   DocumentTranslations,
   type Editor,
+  FlagField,
   ReferenceField,
   ReferencesField,
   Rows,
@@ -21,11 +22,11 @@ type Action = ActionMap["action"];
 
 /** The fields that only some actions use. A change of the action clears the others, which would be hidden. */
 const ownFields: Record<Action, (keyof ActionMap)[]> = {
-  chat: ["queue", "skills", "routes"],
-  bot: ["queue", "skills", "routes", "flow"],
+  chat: ["queue", "skills", "routes", "routeByClaim"],
+  bot: ["queue", "skills", "routes", "routeByClaim", "flow"],
   content: ["link"],
   lead: ["dataAction", "inputs"],
-  flow: ["flow", "maxRunsPerHour"],
+  flow: ["flow", "maxRunsPerHour", "routeByClaim"],
 };
 const actions = (Object.keys(ownFields) as Action[]).map((id) => [id, areaText(`action.${id}`)] as const);
 const sources = [
@@ -71,6 +72,7 @@ export function ActionFields({ editor, references }: Props) {
               />
               <TextField at="/maxRunsPerHour" label={t("maxRunsPerHour")} placeholder="1000" type="number" optional />
             </div>
+            <ClaimField />
             <div>
               <LinkButton size="small" newTab to={flow ? `/automation/flows/${flow}` : "/automation/flows"}>
                 {t(flow ? "openFlow" : "newFlow")}
@@ -129,8 +131,13 @@ function RoutingFields({ editor: { document: map }, references }: Props) {
           </div>
         )}
       </Rows>
+      <ClaimField />
     </>
   );
+}
+
+function ClaimField() {
+  return <FlagField at="/routeByClaim" label={t("routeByClaim")} hint={t("routeByClaimHint")} />;
 }
 
 function LeadFields({ editor, references: { "data-actions": dataActions } }: Props) {

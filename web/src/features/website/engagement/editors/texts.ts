@@ -90,6 +90,9 @@ export const t = defineTexts({
   flowHint: "The published flow that runs the bot.",
   routes: "Other queues for some visitors: the first route that matches counts",
   route: "Route",
+  routeByClaim: "Route by typed addresses",
+  routeByClaimHint:
+    "Routes and the flow can then read the customer's segment and attributes. Anyone can type a customer's address.",
   dataAction: "Data action",
   dataActionHint: "Creates the lead, once for each email address or phone number that a visitor has submitted.",
   input: "Input",
