@@ -6,6 +6,7 @@ from urllib.parse import urlsplit
 from deployment.emergency_table import EMERGENCY_NUMBERS
 from deployment.settings import Change, Json, Settings, change
 
+ENCRYPT_TRUNKS = "Give them both first. If nobody else can read a trunk's connection, list it in --private-trunks."
 COMMON_EMERGENCY_NUMBERS = "112 911 999"
 # A gateway's domains, the fields that only its charges have, and what it charged in the currencies that change.
 GATEWAYS = {
@@ -18,22 +19,32 @@ GATEWAYS = {
 }
 
 
-def unencrypted_payments(settings: Settings, private_trunks: Collection[str]) -> list[Change]:
-    def exposed(peers: list[Json]) -> list[str]:
-        return [peer["id"] for peer in peers if peer.get("transport") != "tls" or not peer.get("srtp")]
+def _exposed(peers: list[Json], private: Collection[str] = ()) -> list[str]:
+    others = [peer for peer in peers if peer["id"] not in private and not peer.get("isPrivate")]
+    return [peer["id"] for peer in others if peer.get("transport") != "tls" or not peer.get("srtp")]
 
+
+def unencrypted_payments(settings: Settings, private_trunks: Collection[str]) -> list[Change]:
     if not settings.items("/payment-applications"):
         return []
     return change(
-        "Card payments stop on trunks without TLS and SRTP.",
-        exposed(
-            [trunk for trunk in settings.trunks if trunk["id"] not in private_trunks and not trunk.get("isPrivate")]
-        ),
-        "Give them both first. If nobody else can read their connections, list them in --private-trunks.",
+        "Card payments stop on trunks without TLS and SRTP.", _exposed(settings.trunks, private_trunks), ENCRYPT_TRUNKS
     ) + change(
         "Card payments stop on calls from desk phones without TLS and SRTP.",
-        exposed(settings.items("/desk-phones")),
+        _exposed(settings.items("/desk-phones")),
         "Give them both first, if their users pay by card.",
+    )
+
+
+def unencrypted_secrets(settings: Settings, private_trunks: Collection[str]) -> list[Change]:
+    """The list of bots does not show their slots, so any bot may have a sensitive one."""
+    steps = (step for flow in settings.published_flows.values() for step in flow["steps"])
+    if not any(step.get("verifyAction") or step.get("sensitive") or step["type"] == "bot" for step in steps):
+        return []
+    return change(
+        "Flows and bots ask for no PIN or sensitive answer on these trunks and desk phones without TLS and SRTP.",
+        _exposed(settings.trunks, private_trunks) + _exposed(settings.items("/desk-phones")),
+        ENCRYPT_TRUNKS,
     )
 
 

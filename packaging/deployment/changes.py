@@ -18,6 +18,8 @@ RULES = (
     call_changes.default_call_limit,
     call_changes.ended_speech_models,
     contact_changes.unproved_flows,
+    contact_changes.unproved_steps,
+    contact_changes.claimed_routes,
     contact_changes.claimed_treatments,
     contact_changes.further_lists,
     contact_changes.lists_for_agents,
@@ -31,7 +33,8 @@ RULES = (
 
 def in_settings(settings: Settings, private_trunks: Collection[str] = ()) -> list[Change]:
     changes = [change for rule in RULES for change in rule(settings)]
-    return call_changes.unencrypted_payments(settings, private_trunks) + changes
+    payments = call_changes.unencrypted_payments(settings, private_trunks)
+    return payments + call_changes.unencrypted_secrets(settings, private_trunks) + changes
 
 
 def describe(changes: list[Change]) -> str:

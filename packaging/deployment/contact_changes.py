@@ -2,11 +2,12 @@
 
 import json
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 from deployment.settings import Change, Json, Settings, change
 
 CUSTOMER_FIELD = re.compile(r"(?<![\w.])customer(?:\.\w+|\[)")
+PERSON = re.compile(r"customer|e-?mail|phone|mobile|callerNumber", re.IGNORECASE)
 LAST_STEPS = ("transfer", "end", "disconnect")
 
 
@@ -87,6 +88,39 @@ def unproved_flows(settings: Settings) -> list[Change]:
         "customer.verified is false for a caller's number, and a typed address loads no record.",
         affected,
         "Put an authenticate step with a PIN, or identify with verified: true, before the steps that need the record.",
+    )
+
+
+def unproved_steps(settings: Settings) -> list[Change]:
+    def named(is_affected: Callable[[Json], bool]) -> Iterator[str]:
+        for name, flow in settings.published_flows.items():
+            steps = [step["id"] for step in _steps_without_proof(flow) if is_affected(step)]
+            if steps and flow.get("kind") not in ("workItem", "visit"):
+                yield f"{name} ({', '.join(steps)})"
+
+    def looks_up_person(step: Json) -> bool:
+        return step["type"] == "dataAction" and "saveAs" in step and bool(PERSON.search(json.dumps(step.get("inputs"))))
+
+    return change(
+        "Messages leave out the results of these data actions until the person has proved the address or number.",
+        named(looks_up_person),
+        "Prove the identity first, or set tellWithoutProof afterwards where anyone may learn the result.",
+    ) + change(
+        "These steps record a consent only for an address that is proved, or at which you have reached the person.",
+        named(lambda step: step["type"] == "consent" and step.get("action", "record") == "record"),
+        "Prove the identity first, or set verified afterwards where earlier steps prove the address.",
+    )
+
+
+def claimed_routes(settings: Settings) -> list[Change]:
+    def reads_customer(action_map: Json) -> bool:
+        flow = settings.published_flows.get(action_map.get("flow", "")) if action_map["action"] == "flow" else None
+        return bool(CUSTOMER_FIELD.search(json.dumps([action_map.get("routes"), flow])))
+
+    return change(
+        "These action maps no longer read the record of a customer whose address a visitor has typed.",
+        (each["id"] for each in settings.items("/action-maps") if reads_customer(each)),
+        "To keep that, set their routeByClaim afterwards.",
     )
 
 

@@ -7,6 +7,7 @@ from urllib.parse import quote
 
 Json = dict[str, Any]
 PATHS = [
+    "/action-maps",
     "/call-limits",
     "/campaigns",
     "/card-masking",

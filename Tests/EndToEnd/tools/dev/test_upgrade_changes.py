@@ -142,6 +142,31 @@ def test_a_flow_is_named_if_a_path_reads_the_customer_before_a_proof(named, step
     assert found == ["hello (customer.attributes, customer.name)"] * is_named
 
 
+def test_lookups_consents_and_pins_are_named_where_they_need_a_proof_or_encryption(named):
+    steps = [
+        {"id": "order", "type": "dataAction", "inputs": {"order": "{{number}}"}, "saveAs": "order"},
+        {"id": "find", "type": "dataAction", "inputs": {"key": "{{customer.phone}}"}, "saveAs": "crm"},
+        {"id": "revoke", "type": "consent", "action": "revoke"},
+        {"id": "grant", "type": "consent"},
+        {"id": "pin", "type": "ask", "sensitive": True},
+    ]
+    paths = {"/flows/hello/versions/2": {"document": {"steps": steps}}}
+    given = {"flows": [{"id": "hello", "publishedVersion": 2}], "paths": paths, "desk_phones": []}
+    trunks = [trunk("safe"), trunk("udp", transport="udp"), trunk("vpn", transport="udp")]
+
+    assert named("these data actions", **given) == ["hello (find)"]
+    assert named("record a consent", **given) == ["hello (grant)"]
+    assert named("no PIN", trunks=trunks, private=["vpn"], **given) == ["udp"]
+    assert named("no PIN", trunks=trunks, flows=[]) == []
+
+
+def test_an_action_map_is_named_if_it_routes_by_the_customer(named):
+    def routed(field):
+        return {"id": field, "action": "chat", "routes": [{"conditions": [{"field": field}]}]}
+
+    assert named("action maps", action_maps=[routed("customer.segment"), routed("page")]) == ["customer.segment"]
+
+
 def test_an_installation_without_documents_has_no_changes(load):
     settings = load("settings").Settings({"/card-masking": {"enabled": True}})
     assert load("changes").in_settings(settings) == []
