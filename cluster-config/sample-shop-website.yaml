@@ -59,8 +59,6 @@ actionMaps:
     text: One of our guides is free now, and can help with sizes, delivery and returns.
     button: Chat with a guide
     queue: shop-sales
-    # Gold members reach the team that also handles their orders.
-    routes: [{conditions: [{field: customer.segment, value: gold}], queue: shop-support}]
     goal: shop-purchase
   - id: shop-returns-bot
     name: Assistant on the returns page

@@ -381,7 +381,7 @@ flows:
         type: branch
         cases: [{when: customer.verified == true, next: welcome-back}]
         next: welcome
-        note: Anyone can type an address. Only a visitor who has signed in gets the customer's name and level.
+        note: Anyone can type an address. Only a visitor who has signed in gets the customer's name, level and agents.
       - {id: welcome-back, type: say, text: "Welcome back to Fernway, {{crm.firstName}}. One of our team will be with you shortly.", next: attach-record}
       - {id: unknown, type: outcome, name: Found in the CRM, result: failure}
       - {id: welcome, type: say, text: Thank you for choosing Fernway. One of our team will be with you shortly.}
@@ -404,8 +404,7 @@ flows:
         queue: "{{route.queue}}"
         priority: "{{route.priority}}"
         skills: ["{{route.skill}}"]
-        preferredAgents: ["{{crm.agents}}"]
-        note: Fernway prefers these agents also for a typed address. That tells the visitor nothing, and gives no priority.
+        preferredAgents: ["{{customer.verified == true ? crm.agents : null}}"]
       - {id: to-support, type: transfer, queue: shop-support}
     tests:
       - name: A typed address gets neither the name nor the priority
@@ -417,7 +416,8 @@ flows:
         inputs: {topic: returns}
         results: [{step: find-contact, value: {count: 1, id: c-1001, name: Maya Lindqvist, firstName: Maya, level: Gold}}]
         expect: {says: [Maya], attributes: {crmId: c-1001}, status: transferred}
-      - name: The CRM's agents are preferred
+      - name: The CRM's agents are preferred for a member who has signed in
+        context: {customer: {verified: true}}
         results: [{step: find-contact, value: {count: 1, agents: [{username: sam, score: 60}, {username: alex}]}}]
         expect: {preferredAgents: [{agent: alex, score: 100}, {agent: sam, score: 60}]}
       - name: The CRM is down

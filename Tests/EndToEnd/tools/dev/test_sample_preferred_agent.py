@@ -1,4 +1,4 @@
-"""In the sample, a known customer reaches the agent whom the CRM prefers, although a colleague has been idle longer."""
+"""In the sample, only a proved customer reaches the agent whom the CRM prefers before one who is idle longer."""
 
 from playwright.sync_api import expect
 
@@ -14,7 +14,7 @@ REASONS = [
 ]
 
 
-def test_a_known_visitor_reaches_the_crms_agent_who_is_told_why(stack, centre, people):
+def test_only_a_proved_customer_reaches_the_crms_agent_who_is_told_why(stack, centre, people):
     sam = stack.sample_user("sam")
     centre.connect(sam)
     sam.go_on_queue()
@@ -24,5 +24,9 @@ def test_a_known_visitor_reaches_the_crms_agent_who_is_told_why(stack, centre, p
 
     WidgetPage(shop).start(name="Maya", email="maya@example.com", topic="Gear advice").send("Which tent?")
 
+    typed = centre.conversation(centre.accept(sam))
+    assert not typed.get("preferredAgents")
+    proved = {"mediaType": "chat", "queue": "shop-sales", "customer": {"email": "maya@example.com"}}
+    stack.admin.post("/flows/shop-welcome/runs", proved | {"inputs": {"topic": "advice"}})
     alex.offer().get_by_role("button", name="Why me?").click()
     expect(alex.offer().get_by_role("listitem")).to_contain_text(REASONS)
