@@ -154,6 +154,17 @@ class Centre:
         visitor.say(text)
         return Chat(self.accept(agent), visitor, agent, queue, deployment, socket)
 
+    def busy_agent(self, queue: str) -> User:
+        """Keeps a queue staffed by an agent who takes no further chat."""
+        own = self.queue("Busy")
+        agent = self.agent("Bea Busy", own, utilization={"media": {"chat": {"maximum": 1}}})
+        self.connect(agent)
+        agent.go_on_queue()
+        self.admin.post("/conversations", {"mediaType": "chat", "queue": own})
+        self.accept(agent)
+        self.admin.put(f"/queues/{queue}/members/{agent.id}", {})
+        return agent
+
     def abandoned(self) -> str:
         """Creates a conversation that waits in a queue without agents and is abandoned. Returns its id."""
         conversation = self.admin.post("/conversations", {"mediaType": "chat", "queue": self.queue("Unstaffed")})["id"]

@@ -40,12 +40,13 @@ def crm_flow(centre: Centre, find: str, gold: str, standard: str) -> str:
     """Finds the customer by number, address or account, greets them by name, and routes by their level."""
     table = level_table(centre, Gold=(gold, 9), Standard=(standard, 0))
     search = {"action": find, "saveAs": "crm", "failure": "anonymous"}
+    claimed = {"phone": "{{customer.phone}}", "email": "{{customer.email}}"}
     found, several = {"when": "crm.count == 1", "next": "greet"}, {"when": "crm.count > 1", "next": "ambiguous"}
     record = {"crmId": "{{crm.id}}", "customerName": "{{crm.name}}", "tier": "{{crm.level}}"}
     others = {"noMatch": "anonymous", "failure": "anonymous"}
     return publish_flow(
         centre,
-        step("search", "dataAction", inputs={"phone": "{{customer.phone}}", "email": "{{customer.email}}"}, **search),
+        step("search", "dataAction", inputs=claimed, tellWithoutProof=True, **search),
         step("found", "branch", cases=[found, several]),
         step("account", "ask", text="Your account number?", answer="digits", saveAs="account", invalid="anonymous"),
         step("searchAgain", "dataAction", inputs={"account": "{{account}}"}, **search),

@@ -13,6 +13,9 @@ PATIENT = {"timeoutSeconds": 60}
 UTTERANCE_SECONDS = 0.5
 # The stand-in's prompts are so short that a busy machine may start to listen only after the answer.
 REPEAT_SECONDS = 6
+# Among the keys for `press`: waits for the end of a payment's read-back, and confirms it.
+CORRECT = "✓"
+CONFIRMATION_REQUESTS = {"If that is correct, press 1.", "Wenn das richtig ist, drücken Sie die 1."}
 
 
 class Ivr:
@@ -63,6 +66,8 @@ class PhoneCaller:
         self.call, self._ivr, self._centre = call, ivr, ivr.centre
         # The number of sentences that `expect` has consumed.
         self._position = 0
+        # The number of read-backs that had ended before the last field was typed.
+        self._read_backs = 0
         self._utterance, self._repeat_at = None, 0
 
     @cached_property
@@ -94,8 +99,20 @@ class PhoneCaller:
         return self
 
     def press(self, *keys):
-        """Types without waiting for the questions that the keys answer."""
-        self.call.press("".join(keys))
+        """Types without waiting for the questions that the keys answer, except at `CORRECT`."""
+
+        def read_backs():
+            return sum(text in CONFIRMATION_REQUESTS for text in self.heard())
+
+        *fields, rest = "".join(keys).split(CORRECT)
+        for field in fields:
+            if field:
+                self._read_backs = read_backs()
+                self.call.press(field)
+            until(lambda: read_backs() > self._read_backs, "the end of the read-back")
+            self._read_backs += 1
+            self.call.press("1")
+        self.call.press(rest)
         return self
 
     def say(self, text):

@@ -1,6 +1,7 @@
 """Messages that the centre starts: by API, and by campaigns over mail."""
 
 import contextlib
+import uuid
 
 import pytest
 
@@ -10,11 +11,14 @@ from support.waiting import until, until_equal
 
 
 class Notification:
-    """A message that is sent by the API, by default as the division's integration."""
+    """A message that is sent by the API, by default as the division's integration. Each has its own key."""
 
     def __init__(self, provider, to, api=None, **fields):
         self.api = api or provider.centre.integration
-        self.id = self.api.post("/notifications", notification(provider, to, **fields))["id"]
+        body, key = notification(provider, to, **fields), {"Idempotency-Key": uuid.uuid4().hex}
+        response = self.api.request("POST", "/notifications", body, headers=key)
+        assert response.status_code == 202, response.text
+        self.id = response.json()["id"]
 
     def read(self):
         return self.api.get(f"/notifications/{self.id}")

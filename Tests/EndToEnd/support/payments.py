@@ -3,6 +3,7 @@
 import datetime
 
 from support.flow_runs import publish_flow, step
+from support.ivr import CORRECT
 from support.providers.stripe import VISA
 from support.scripts import button, create_script, field, page, text
 from support.telephony.tones import Tone
@@ -28,7 +29,7 @@ EXPIRY, CODE = f"12{YEAR % 100}", "737"
 
 def card_keys(number=VISA, code=CODE):
     """Returns the keys that enter and confirm each field of a card."""
-    return f"{number}#1{EXPIRY}1" + (f"{code}1" if code else "")
+    return f"{number}#{CORRECT}{EXPIRY}{CORRECT}" + (f"{code}{CORRECT}" if code else "")
 
 
 def payment_line(ivr, application, *before, name="Hotline", **fields):

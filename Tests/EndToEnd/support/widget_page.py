@@ -6,6 +6,8 @@ from pathlib import Path
 
 from playwright.sync_api import FilePayload, Locator, Page, expect
 
+NOBODY = "Nobody is available right now. Leave us a message, and we will reply here."
+
 
 class WidgetPage:
     """Drives the widget on a page that embeds it. Playwright's locators see into its open shadow root."""

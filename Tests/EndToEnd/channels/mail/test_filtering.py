@@ -63,7 +63,7 @@ def test_a_bounce_from_postfix_marks_the_reply(stack, centre):
 
 def test_lists_and_an_unmarked_responder_reach_agents_without_endless_acknowledgements(centre):
     with Mail(centre) as mail:
-        mail.connect(centre.queue(), {"acknowledgement": "Thank you"}, spam="route")
+        mail.connect(centre.queue(), {"acknowledgement": "Thank you", "repeatResponseHours": 0}, spam="route")
         robot, last = mail.new_customer(), mail.new_customer()
         mail.send(mail.new_customer(), "News", Precedence="bulk")
         mail.send(mail.new_customer(), "Offer", X_Spam_Flag="YES")

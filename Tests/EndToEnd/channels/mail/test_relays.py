@@ -161,8 +161,23 @@ def test_a_ticket_system_that_repeats_the_subject_gets_one_acknowledgement(centr
     assert len(mailbox.outbox) == 1
 
 
-def test_a_slow_responder_with_new_subjects_does_not_loop_for_ever(stack, centre, mailbox):
+def test_one_person_gets_the_same_acknowledgement_once_in_twelve_hours(stack, centre, mailbox):
     mailbox.connect(centre.queue(), {"acknowledgement": "Thank you"})
+    writer, other = mailbox.new_customer(), mailbox.new_customer()
+    for subject in ("Lamp", "Chair", "Table"):
+        mailbox.send(writer, "Where is it?", subject)
+    centre.conversations(centre.queue(), 3)
+    mailbox.send(other, "Hello")
+    until(lambda: other in [each.to for each in mailbox.sent()], "the last acknowledgement")
+
+    assert sorted(each.to for each in mailbox.sent()) == sorted([writer, other])
+    stack.advance(hours=12, minutes=1)
+    mailbox.send(writer, "Any news?", "Sofa")
+    assert mailbox.expect(3)[-1].sent.to == writer
+
+
+def test_a_slow_responder_with_new_subjects_does_not_loop_for_ever(stack, centre, mailbox):
+    mailbox.connect(centre.queue(), {"acknowledgement": "Thank you", "repeatResponseHours": 0})
     desk, last = mailbox.new_customer(), mailbox.new_customer()
     for count in (10, 20, 30):
         for number in range(count - 10, count):

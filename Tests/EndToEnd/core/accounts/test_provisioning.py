@@ -19,7 +19,6 @@ def test_only_provisioning_clients_and_administrators_have_access(stack, centre,
         refused(callers[0].request("GET", path), 403)
     admin = centre.user("Ada", ["admin"])
     directory.send("DELETE", f"{USERS}/{admin.id}", status=404)
-    assert "local administrator" in directory.send("POST", USERS, {"userName": admin.username}, 409)["detail"]
     centre.admin.delete(directory.client.secret_path)
     directory.send("GET", USERS, status=401)
 
@@ -30,8 +29,17 @@ def test_a_directory_cannot_give_an_administrator_to_another_person(stack, centr
     for user, name in [(centre.id("invited"), invited), (id, promoted)]:
         stack.admin.put(f"/users/{user}", {"username": name, "name": "Ada", "roles": ["admin"]})
 
-    directory.send("POST", USERS, {"userName": invited}, 409)
-    assert "rename" in directory.send("PUT", f"{USERS}/{id}", {"userName": centre.email("other")}, 400)["detail"]
+    for each in (directory.user(invited), id):
+        assert "rename" in directory.send("PUT", f"{USERS}/{each}", {"userName": centre.email("other")}, 400)["detail"]
+
+
+def test_a_local_administrator_is_adopted_and_keeps_role_and_password(stack, centre, directory):
+    admin = centre.user("Ada", ["admin"])
+
+    assert directory.user(admin.username.upper(), displayName="Ada Lovelace") == admin.id
+
+    user = admin.api.get(f"/users/{admin.id}")
+    assert (user["name"], user["roles"], user["hasPassword"]) == ("Ada Lovelace", ["admin"], True)
 
 
 def test_requests_as_entra_id_sends_them(centre, directory):

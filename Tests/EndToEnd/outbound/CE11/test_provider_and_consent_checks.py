@@ -104,6 +104,7 @@ def test_CE11_check_18_a_campaign_requires_recorded_consent(centre, people, dial
 
     ask = step("ask", "ask", text="Which number may we call?", saveAs="number", invalid="agent")
     save = step("save", "consent", purpose=purpose.id, channel="voice", address="{{number}}", failure="agent")
+    save["verified"] = True
     customer = Chatter(centre, flow := publish_flow(centre, ask, save, step("agent", "transfer", queue=queue)), queue)
     customer.answer(by_flow)
     ann = centre.agent("Ann Lee", queue)

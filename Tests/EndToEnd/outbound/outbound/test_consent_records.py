@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from support.api import pointers, refused
 from support.consent_records import Purpose
-from support.flow_runs import Chatter, publish_flow, step
+from support.flow_runs import Caller, Chatter, publish_flow, step
 from support.notifications import number_fixture, suppression_of
 from support.waiting import until_equal
 
@@ -158,10 +158,10 @@ def test_a_flow_checks_records_and_revokes(centre, sms, purpose):
     common = {"purpose": purpose.id, "channel": "sms", "address": number, "failure": "agent"}
     steps = [
         step("before", "consent", action="check", missing="record", next="agent", **common),
-        step("record", "consent", evidence="Said yes", **common),
+        step("record", "consent", evidence="Said yes", verified=True, **common),
         step("after", "consent", action="check", **common),
         step("revoke", "consent", action="revoke", **common),
-        step("wrong", "consent", **common | {"address": "{{conversation.id}}"}),
+        step("wrong", "consent", verified=True, **common | {"address": "{{conversation.id}}"}),
         step("agent", "transfer", queue=queue),
     ]
 
@@ -170,6 +170,29 @@ def test_a_flow_checks_records_and_revokes(centre, sms, purpose):
     customer.ended()
     assert [customer.exits()[each["id"]] for each in steps[:5]] == ["missing", "next", "next", "next", "failure"]
     assert [one.get("evidence") for one in purpose.records(number)] == [None, "Said yes"]
+
+
+@pytest.mark.parametrize(
+    ("basis", "is_own", "is_granted"),
+    [("callerNumber", True, False), ("contactedAddress", True, True), ("signIn", True, True), ("signIn", False, False)],
+)
+def test_a_flow_grants_a_consent_only_for_a_proved_number_and_revokes_any(
+    centre, sms, purpose, basis, is_own, is_granted
+):
+    queue, own = centre.queue("Service"), sms.new_customer()
+    number = own if is_own else sms.new_customer()
+    common = {"purpose": purpose.id, "channel": "sms", "address": number}
+    flow = publish_flow(
+        centre,
+        step("record", "consent", evidence="Said yes", failure="revoke", **common),
+        step("revoke", "consent", action="revoke", failure="agent", **common),
+        step("agent", "transfer", queue=queue),
+    )
+
+    caller = Caller(centre, flow, queue, {"phone": own}, customerBasis=basis)
+
+    caller.ended()
+    assert [one["action"] for one in purpose.records(number)] == ["revoked"] + ["granted"] * is_granted
 
 
 def test_records_stay_in_their_purposes_division(centre, other_centre, sms, purpose):

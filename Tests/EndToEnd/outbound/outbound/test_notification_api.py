@@ -10,7 +10,7 @@ from support.marker import traces
 from support.notifications import Notification, mailbox_fixture, notification, number_fixture, wait_for_fault
 from support.providers.mail import text_of
 from support.providers.smpp import Smsc
-from support.waiting import until_equal
+from support.waiting import until, until_equal
 
 mail = mailbox_fixture()
 sms = number_fixture()
@@ -31,6 +31,22 @@ def test_an_idempotency_key_sends_one_message_for_each_caller(centre, sms):
     assert pointers(send(to=sms.new_customer())) == ["/to"]
     assert send(centre.admin).json()["id"] != responses[0].json()["id"]
     assert len(centre.integration.get("/campaign-attempts")["items"]) == 3
+    until_equal(lambda: sorted(sms.texts(number)), ["Hello", "Hello", "Later"])
+
+
+def test_identical_requests_without_a_key_send_one_message(centre, sms):
+    number, other = sms.new_customer(), sms.new_customer()
+
+    def send(to=number, **fields):
+        return centre.integration.post("/notifications", notification(sms, to, **fields))["id"]
+
+    with ThreadPoolExecutor(4) as pool:
+        ids = set(pool.map(lambda _: send(), range(4)))
+    until(lambda: sms.texts(number), "the message")
+    ids.add(send())
+
+    assert len(ids) == 1
+    assert len(ids | {send(text="Later"), send(other), Notification(sms, number).id}) == 4
     until_equal(lambda: sorted(sms.texts(number)), ["Hello", "Hello", "Later"])
 
 

@@ -8,6 +8,7 @@ import pytest
 from support.authentication import ASK_PIN, IDENTIFIED, PIN, Authentication
 from support.events import read_feed
 from support.exports import download, start
+from support.ivr import CORRECT
 from support.marker import matches_anywhere
 from support.payments import (
     AMOUNT,
@@ -120,8 +121,8 @@ def test_CE08_check_6_a_refused_read_back_repeats_only_its_field(ivr, stripe):
 
     caller.expect(ASK_NUMBER).press(f"{VISA}#").expect(READ_BACK, *VISA, CONFIRM).press("1")
     caller.expect(ASK_EXPIRY).press(mistyped).expect(READ_BACK, *mistyped, CONFIRM).press("2")
-    caller.expect(ASK_EXPIRY).press(f"{EXPIRY}1")
-    caller.expect(ASK_CODE).press(f"{CODE}1")
+    caller.expect(ASK_EXPIRY).press(EXPIRY, CORRECT)
+    caller.expect(ASK_CODE).press(CODE, CORRECT)
 
     caller.expect(PAID)
     assert [text for text in caller.heard() if text.startswith("Please enter")] == [
@@ -181,7 +182,8 @@ def test_CE08_check_10_card_number_and_code_are_nowhere_after_a_payment(stack, c
 
     caller = assisted.start().expect(ASK_NUMBER)
     caller.call.say(tone(Tone.OUTSIDE, 30))
-    caller.press(f"{AMEX}#").expect(READ_BACK, *AMEX).press(f"1{EXPIRY}1{code}").expect(READ_BACK, *code).press("1")
+    caller.press(f"{AMEX}#").expect(READ_BACK, *AMEX).press(CORRECT, EXPIRY, CORRECT, code)
+    caller.expect(READ_BACK, *code).press(CORRECT)
     assisted.ann.wait_for("secureStage", "charging")
     caller.call.say(tone(None, 0))
     stripe.release()

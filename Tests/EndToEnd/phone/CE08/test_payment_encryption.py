@@ -28,7 +28,10 @@ def test_a_payment_on_an_unencrypted_trunk_is_refused_until_the_trunk_is_declare
 
     assert not is_asked_for_card(centre, ivr)
     assert 'The call on the trunk "Open" is not encrypted.' in str(refused.run())
-    assert calls.alert(f"voice/unencrypted/{carrier.trunk}")["title"] == "Card payments on the trunk Open are refused"
+    assert (
+        calls.alert(f"voice/unencrypted/{carrier.trunk}")["title"]
+        == "Card payments and PINs on the trunk Open are refused"
+    )
 
     path = f"/trunks/{carrier.trunk}"
     centre.admin.put(path, centre.admin.get(path) | {"isPrivate": True})

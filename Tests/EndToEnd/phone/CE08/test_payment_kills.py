@@ -5,6 +5,7 @@ from datetime import UTC, datetime, timedelta
 from support.backups import back_up, roll_back, run_backup
 from support.feed import sql
 from support.fixtures import own_stack
+from support.ivr import CORRECT
 from support.payments import (
     ASK_EXPIRY,
     ASK_NUMBER,
@@ -56,7 +57,7 @@ def open_alerts(stack):
 def test_after_a_kill_during_the_entry_the_card_is_entered_again_and_charged_once(stack, ivr, stripe):
     automated, assisted = start_both(ivr, stripe)
     for caller in (automated, assisted.caller):
-        caller.press(f"{VISA}#1")
+        caller.press(f"{VISA}#{CORRECT}")
     for caller in (automated, assisted.caller):
         caller.expect(ASK_EXPIRY)
 

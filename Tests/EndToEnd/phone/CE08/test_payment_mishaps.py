@@ -4,8 +4,10 @@ import time
 
 import pytest
 
+from support.ivr import CORRECT
 from support.payments import (
     ALREADY_PAID,
+    ASK_AMOUNT,
     ASK_NUMBER,
     NOT_REPEATED,
     NOT_TAKEN,
@@ -108,7 +110,7 @@ def test_a_hash_after_each_field_and_cards_of_newer_ranges_are_accepted(ivr, str
     for card in cards:
         keys = card_keys(card, code=None)
         caller = ivr.call(payment_line(ivr, application, name=card)).expect(ASK_NUMBER)
-        caller.press(f"{keys[:-1]}#1012#1").queued("paid")
+        caller.press(f"{keys[:-1]}#{CORRECT}012#{CORRECT}").queued("paid")
 
     assert [(each["card[number]"], each["card[cvc]"]) for each in stripe.cards.values()] == [
         (card, "012") for card in cards
@@ -128,3 +130,15 @@ def test_a_credit_balance_is_never_charged(ivr, stripe):
 
     caller.queued("help")
     assert "amount is not valid" in str(caller.run()) and not stripe.requests
+
+
+def test_a_key_before_the_end_of_the_read_back_confirms_nothing(ivr, stripe):
+    ivr.speech.durations["10.00"] = 2
+    caller = ivr.call(payment_line(ivr, stripe.application(), amount=None)).expect(ASK_AMOUNT)
+
+    caller.press("10#1")
+
+    until(lambda: {ASK_NUMBER, "If that is correct, press 1."} & set(caller.heard()), "the next question")
+    assert ASK_NUMBER not in caller.heard()
+    caller.press("2").expect(ASK_AMOUNT).press(f"20#{CORRECT}", card_keys()).expect(PAID)
+    assert [charge["amount"] for charge in stripe.charges] == [2000]

@@ -35,7 +35,7 @@ def test_CE08_check_14_a_button_takes_the_scripts_amount_and_shows_the_result(ca
     dialog.get_by_role("button", name="Start").dblclick()
     expect(ann.conversation).to_contain_text("Entering the card number")
     ann.audio.wait_hears(set())
-    call.press(card_keys())
+    ivr.answered(call).press(card_keys())
 
     expect(script).to_contain_text("Paid 1234.50 EUR with 4242")
     [charge] = stripe.charges
@@ -122,7 +122,7 @@ def test_the_call_shows_a_settled_outcome(calls, centre, ivr, people, billing):
     script.get_by_role("button", name="Pay").click()
     ann.page.get_by_role("dialog").get_by_role("button", name="Start").click()
     expect(ann.conversation).to_contain_text("Entering the card number")
-    call.press(card_keys())
+    ivr.answered(call).press(card_keys())
     expect(script.get_by_text("Payment not confirmed")).to_be_visible()
     sue = centre.user("Sue", ["supervisor"]).api
     [unknown] = sue.get("/unknown-payments")["items"]

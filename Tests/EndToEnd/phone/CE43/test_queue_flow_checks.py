@@ -63,7 +63,7 @@ def test_CE43_check_20_a_flow_runs_while_the_visitor_waits_and_another_after_the
     widget.log.get_by_role("button", name="Order").click()
     more = widget.log.get_by_role("button", name="Yes")
     expect(more).to_be_visible()
-    expect(widget.status).to_have_text("You are next in the queue")
+    expect(widget.status).to_have_text("We will reply here as soon as we can")
     assert_accessible(widget.page)
 
     ann = centre.agent("Ann Lee", queue)
@@ -166,7 +166,7 @@ def test_a_refusal_of_recording_holds_for_every_kind_of_callback(centre, calls, 
     fields = {"queue": queue, "recording": "ask"}
     number = ivr.line(book, END, **fields) if way == "callback" else ivr.number(**fields)
 
-    caller = ivr.call(number, tone=Tone.CALLER).expect("May we record this call?").press("2")
+    caller = ivr.call(number, tone=Tone.CALLER).expect("May we record this call? To agree, press 1.").press("2")
     if way in ("afterAgent", "followUp"):
         ann.go_on_queue()
         conversation = ann.answer()

@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 from support.authentication import ACCOUNT, ASK_PIN, NAME, PIN, VERIFIED, Authentication
 from support.browser import assert_accessible
 from support.flow_runs import publish_flow, step
+from support.ivr import CORRECT
 from support.phone_page import agent_with_browser_phone
 from support.providers.stripe import VISA
 
@@ -46,7 +47,7 @@ def test_a_payment_is_cancelled_and_then_taken_while_the_agent_hears_nothing(cal
     ann.expect_talk(call)
     start()
     ann.audio.wait_hears(set())
-    call.press("".join(f"{field}1" for field in (f"{VISA}#", "1249", "123")))
+    ivr.answered(call).press(f"{VISA}#", CORRECT, "1249", CORRECT, "123", CORRECT)
 
     result = ann.conversation.get_by_text("49.90 EUR · card ending in 4242")
     expect(result).to_contain_text("Payment successful")

@@ -10,6 +10,7 @@ from support.authentication import ACCOUNT, ASK_ACCOUNT, ASK_PIN, PIN, Authentic
 from support.browser import PHONE, assert_accessible
 from support.call_pages import CallPage
 from support.flow_runs import publish_flow, step
+from support.ivr import CORRECT
 from support.navigation import choose_page
 from support.providers.stripe import VISA
 from support.telephony import tones
@@ -121,7 +122,7 @@ def test_an_agents_payment_appears_on_the_interaction_and_in_the_report(calls, c
     caller = ivr.connect(ivr.number(queue=queue), ann)
     ann.command("startSecureFlow", flow=flow)
     ann.wait_for("secureStage", "number")
-    caller.press(VISA, "#1", "1240", "1")
+    caller.press(VISA, "#", CORRECT, "1240", CORRECT)
     until(lambda: stripe.charges, "the charge")
     ann.phone.wait_hears({Tone.CALLER})
     caller.call.hang_up()

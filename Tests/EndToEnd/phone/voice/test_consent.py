@@ -1,11 +1,11 @@
-"""On a call, a yes counts only after the whole question, and only a PIN proves the caller's number."""
+"""On a call, a yes counts only after the whole question, and only a PIN on a private line proves the number."""
 
 import pytest
 
 from support.authentication import ASK_PIN, PIN, Authentication
 from support.flow_runs import step
 from support.ivr import PATIENT
-from support.knowledge import QUESTION
+from support.knowledge import QUESTION, intent, slot
 from support.waiting import until
 
 pytestmark = pytest.mark.voice
@@ -66,6 +66,53 @@ def test_a_key_during_the_greeting_is_no_consent_to_recording(ivr):
 
     ivr.centre.wait_for_state(caller.id, "waiting")
     assert caller.conversation()["attributes"]["recordingConsent"] == "refused"
+
+
+def test_a_key_during_the_question_about_recording_is_no_consent(ivr):
+    ivr.speech.durations["May we record"] = READ_BACK_SECONDS
+    caller = ivr.call(ivr.number(recording="ask")).expect("May we record this call?")
+
+    caller.press("1")
+
+    ivr.centre.wait_for_state(caller.id, "waiting")
+    assert caller.conversation()["attributes"].get("recordingConsent") == "refused"
+
+
+@pytest.mark.parametrize("asker", ["authenticate", "ask", "bot"])
+def test_an_unencrypted_call_is_asked_for_no_secret(calls, ivr, crm, knowledge, asker):
+    calls.carrier = calls.trunk("Open")
+    authentication = Authentication(ivr, crm)
+    if asker == "bot":
+        asking = intent("balance", "My balance", slots=[slot("pin", ASK_PIN, sensitive=True)])
+        first = step("bot", "bot", bot=knowledge.bot(intents=[asking]), agent="service", failure="help", **PATIENT)
+    elif asker == "ask":
+        first = step("pin", "ask", text=ASK_PIN, answer="digits", sensitive=True, saveAs="pin", invalid="help")
+    else:
+        first = authentication.step(verifies=True)
+    caller = ivr.call(ivr.line(first, *map(ivr.transfer, ["service", "help"])), authentication.phone)
+    if asker == "bot":
+        caller.expect(QUESTION).say("My balance")
+
+    until(lambda: ASK_PIN in ivr.speech.spoken() or caller.conversation()["state"] == "waiting", "the question or not")
+
+    assert ASK_PIN not in ivr.speech.spoken()
+    attributes = caller.queued("help")
+    assert attributes.get("authenticationFailure") == ("unencrypted" if asker == "authenticate" else None)
+    assert 'The call on the trunk "Open" is not encrypted.' in str(caller.run())
+
+
+def test_a_lookup_by_the_callers_number_is_said_only_after_the_pin(ivr, crm):
+    authentication = Authentication(ivr, crm)
+    find = step("find", "dataAction", action=crm.find_action(), inputs={"phone": "{{customer.phone}}"}, saveAs="crm")
+    text = "Level {{crm.level|unknown}}, {{conversation.attributes.customerName|caller}}."
+    before, after = step("before", "say", text=text), step("after", "say", text=text)
+    identify = authentication.step() | {"id": "identify"}
+    steps = [find | {"failure": "help"}, identify, before, authentication.step(verifies=True), after]
+
+    caller = ivr.call(ivr.line(*steps, *map(ivr.transfer, ["service", "help"])), authentication.phone)
+
+    caller.expect(ASK_PIN).press(f"{PIN}#").queued("service")
+    assert caller.transcript("system") == ["Level unknown, caller.", ASK_PIN, "Level Standard, Ada Lovelace."]
 
 
 def test_only_the_pin_of_the_callers_number_verifies_the_customer(ivr, crm):

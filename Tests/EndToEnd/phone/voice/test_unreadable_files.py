@@ -126,7 +126,7 @@ def test_a_card_entry_is_stopped_and_a_caller_without_a_conversation_starts_agai
     with stack.without("apps"):
         spoil(stack, emptied)
 
-    asked.expect("May we record this call?").press("2")
+    asked.expect("May we record this call? To agree, press 1.").press("2")
     ivr.calls.wait_queued(asked.call)
     payer.expect("The secure entry has stopped.")
     assisted.wait_resumed()

@@ -49,6 +49,14 @@ def test_the_position_and_the_expected_wait_are_announced_between_music(calls):
     until_equal(lambda: Tone.SUPERVISOR in second.heard_tones(), True)
 
 
+def test_a_caller_hears_that_nobody_is_on_queue(ivr):
+    queue = ivr.calls.queue(calls={"announcesPosition": True})
+
+    caller = ivr.call(ivr.number(queue=queue)).expect("You are next in the queue.")
+
+    assert caller.heard()[0] == "Nobody is available right now."
+
+
 def test_a_call_that_an_agent_rejects_goes_to_another(calls, centre):
     queue = calls.queue()
     ann, bob = calls.agent("Ann", queue), calls.agent("Bob", queue, tone=Tone.COLLEAGUE, on_queue=False)

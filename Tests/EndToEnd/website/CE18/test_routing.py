@@ -45,7 +45,7 @@ def test_CE18_check_2_the_customer_is_welcomed_and_waits_until_an_agent_comes(ce
     widget = WidgetPage(people.visitor(centre.deployment(queue, welcomeMessage="Welcome to the shop!"))).start()
     expect(widget.welcome).to_contain_text("Welcome to the shop!")
     widget.send("Where is my parcel?")
-    expect(widget.status).to_contain_text("You are next in the queue")
+    expect(widget.status).to_have_text("We will reply here as soon as we can")
     [conversation] = centre.conversations(queue, 1)
     assert_waits_without_an_offer(centre, conversation)
 

@@ -18,6 +18,7 @@ def routing_status(centre, agent):
 @pytest.mark.parametrize("window", ["chat", "browser"])
 def test_CE18_check_3_a_waiting_customer_who_closes_the_window_has_abandoned(stack, centre, people, window):
     queue = centre.queue()
+    centre.busy_agent(queue)
     widget = write_first_message(people, centre.deployment(queue, disconnectSeconds=60), "Is anybody there?")
     expect(widget.status).to_contain_text("You are next in the queue")
     [conversation] = centre.conversations(queue, 1)
@@ -79,7 +80,7 @@ def test_CE18_check_5_an_agent_who_is_not_responding_gets_nothing_until_back_on_
     ignored, later = centre.conversations(queue, 2)
     stack.advance(minutes=5)
 
-    expect(later_widget.status).to_contain_text("You are number 2 in the queue")
+    expect(later_widget.status).to_have_text("We will reply here as soon as we can")
     expect(desktop.offers).to_have_count(0)
     assert routing_status(centre, ann) == "notResponding"
     assert centre.offers_made(ignored) == [(ann.id, "unanswered")]

@@ -35,7 +35,7 @@ def test_CE37_check_16_an_action_map_runs_a_flow_without_opening_a_chat(centre, 
         step("call", "callback", number="{{visit.eventAttributes.phone}}", queue=callbacks, failure="done"),
     )
     trigger = {"segments": [segment], "events": [on("callMe")]}
-    action_map = engagement.action_map("Follow up", "flow", flow=flow, trigger=trigger)
+    action_map = engagement.action_map("Follow up", "flow", flow=flow, trigger=trigger, routeByClaim=True)
     visitor = engagement.visitor()
     visitor.view("/cart")
     visitor.send(event("addToCart"))

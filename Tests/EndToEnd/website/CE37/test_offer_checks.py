@@ -137,7 +137,7 @@ def test_CE37_check_8_a_high_lifetime_value_leads_to_the_named_queue(shop, engag
     centre.admin.put(f"/queues/{premium}/members/{free_agent.id}", {})
     engagement.wait_until_staffed(premium)
     rule = {"conditions": [condition("customer.lifetimeValue", "1000", "atLeast")], "queue": premium}
-    engagement.action_map("Chat", "chat", routes=[rule], maxWaitSeconds=3600)
+    engagement.action_map("Chat", "chat", routes=[rule], routeByClaim=True, maxWaitSeconds=3600)
 
     for name, value, queue in [("low", "999", engagement.queue), ("high", "2500", premium)]:
         centre.customer(name, emails=[centre.email(name)], attributes={"lifetimeValue": value})

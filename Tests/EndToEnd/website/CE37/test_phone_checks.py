@@ -53,7 +53,7 @@ def test_a_number_routes_by_its_customer_and_shows_the_visitor_nothing_of_them(e
     agent.go_on_queue()
     engagement.wait_until_staffed(gold)
     routes = [{"conditions": [condition("customer.segment", "gold")], "queue": gold}]
-    engagement.action_map("Help", "chat", routes=routes)
+    engagement.action_map("Help", "chat", routes=routes, routeByClaim=True)
     stranger = engagement.visitor()
 
     stranger.send(event("identify", phone=f"030 {digits}", email=centre.email("stranger")))

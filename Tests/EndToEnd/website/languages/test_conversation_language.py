@@ -147,7 +147,7 @@ def test_an_override_needs_a_known_text_and_its_parameters(centre):
 
 
 def test_a_regions_override_reaches_the_widget_and_the_rest_falls_back(centre, people, language):
-    overrides = {"We are here to help": "Hoi! <b>Mir</b> helfen", "Hello! How can we help?": "Grüezi!"}
+    overrides = {"We are away right now": "Hoi! <b>Mir</b> helfen", "Hello! How can we help?": "Grüezi!"}
     language("de-LI", texts=[{"english": english, "text": text} for english, text in overrides.items()])
     widget = WidgetPage(people.visitor(centre.deployment(centre.queue(), language="en")))
     expect(widget.launcher).to_be_visible()

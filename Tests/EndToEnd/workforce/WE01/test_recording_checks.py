@@ -65,7 +65,7 @@ def test_WE01_check_2_a_caller_who_refuses_is_not_recorded_and_one_who_agrees_is
     number = ivr.number(recording="ask")
 
     def call(key):
-        caller = ivr.call(number, tone=Tone.CALLER).expect("May we record this call?").press(key)
+        caller = ivr.call(number, tone=Tone.CALLER).expect("May we record this call? To agree, press 1.").press(key)
         ann.answer()
         caller.call.wait_hears({Tone.AGENT})
         ann.phone.wait_hears({Tone.CALLER})

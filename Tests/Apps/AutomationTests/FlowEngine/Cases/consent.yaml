@@ -5,4 +5,7 @@ steps:
   - {id: done, type: end}
 tests:
   - {name: Known, expect: {path: [check, done]}}
-  - {name: Missing, results: [{step: check, exit: missing}], expect: {path: [check, record, done]}}
+  - name: Missing
+    context: {customer: {email: a@example.com, verified: true}}
+    results: [{step: check, exit: missing}]
+    expect: {path: [check, record, done]}
