@@ -101,6 +101,7 @@ extension FlowProgram {
 
 extension Step {
     fileprivate var recordsConsent: Bool {
-        kind is ConsentStep.Type && fields.string("action") == ConsentRequest.Action.record.rawValue
+        if kind is RecordingStep.Type { return fields["recording"] == "on" }
+        return kind is ConsentStep.Type && fields.string("action") == ConsentRequest.Action.record.rawValue
     }
 }
