@@ -2,6 +2,7 @@ import AppCore
 import Expressions
 import Foundation
 import JSONDocuments
+import Tables
 
 /// The variables of scripts and screen pops.
 struct GuidanceScope: Sendable {
@@ -21,9 +22,8 @@ struct GuidanceScope: Sendable {
         now: Date
     ) {
         func person(_ texts: [String: String?]) -> JSONValue {
-            let person = Self.object(texts)
-            return person.setting(
-                "firstName", to: person["name"]?.text?.split(separator: " ").first.map { .text(String($0)) })
+            let name = (texts["name"] ?? nil).map(PersonName.init)
+            return Self.object(texts.merging(["name": name?.full, "firstName": name?.first]) { $1 })
         }
         let variables: JSONValue = [
             "conversation": Self.object(conversation), "queue": Self.object(queue), "customer": person(customer),

@@ -209,3 +209,9 @@ def test_a_script_gets_a_claimed_customers_record_only_after_the_agents_confirma
 
     agent.api.put(f"{path}/customer", {"customer": maya})
     assert texts(agent.api.get(f"{path}/guidance")["script"]) == [f"{maya}/Maya Chen/gold/{email}"]
+
+
+def test_a_script_reads_a_name_with_the_surname_first(centre):
+    chat = Handling(centre, page("start", text("{{customer.firstName}}/{{customer.name}}")), visitorName="Berg, Anna")
+
+    assert texts(chat.guidance()["script"]) == ["Anna/Anna Berg"]
