@@ -122,7 +122,10 @@ def test_a_random_configuration_is_restored_exported_and_applied(seed, tmp_path)
     secrets = {kind: [item for item in administrator.secrets[kind] if item["id"] in ids] for kind, ids in kept.items()}
     (tmp_path / "secrets.yaml").write_text(json.dumps(secrets))
 
-    with Stack() as target:
+    target = Stack()
+    # A restore keeps an organization that exists.
+    target.time_zone = None
+    with target:
         ctl = Tandemctl(tmp_path, target.url, target.token("admin"))
         restore(target, tmp_path)
         assert ctl("export", "-o", "json") == export

@@ -7,7 +7,10 @@ extension ConfigurationStore {
         _ document: Kind, id: String, by user: Principal
     ) async throws -> (errors: [FieldProblem], warnings: [FieldProblem]) {
         let problems = try await document.problems(checkedWith: services)
-        let mistakes = try await document.typeProblems(services)
+        // An unknown name is a mistake of type too, and is reported once.
+        let mistakes = try await document.typeProblems(services).filter { mistake in
+            !problems.contains { $0.pointer == mistake.pointer }
+        }
         guard !problems.isEmpty || !mistakes.isEmpty else { return ([], []) }
         let row = try await storedDocument(id, in: services.database)
         let live = row.flatMap { $0.division == document.division ? try? decoded($0) : nil }
