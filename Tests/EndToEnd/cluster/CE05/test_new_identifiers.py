@@ -52,11 +52,9 @@ def test_a_write_changes_nothing_while_the_shard_of_its_address_is_down():
         path, both = f"/customers/{customer}", {"name": "Anna", "emails": [indexed, pending]}
 
         nodes.kill(*lost)
-        until(lambda: api.request("GET", f"/customers?email={indexed}").is_success, "the other shards' leaders")
-        before = until(lambda: (read := api.request("GET", path)).is_success and read.json(), "the customer's leader")
+        until(lambda: api.request("PATCH", path, {"emails": [indexed]}).is_success, "the other shards' leaders")
         refused(api.request("PATCH", path, both), 503)
-        assert api.get(path)["name"] == before["name"] == "Ann"
-        assert api.get("/customers", email=indexed)["items"] == []
+        assert api.get(path).items() >= {"name": "Ann", "emails": [indexed]}.items()
 
         nodes.start(*lost)
         until(lambda: api.request("PATCH", path, both).is_success, "the write")
