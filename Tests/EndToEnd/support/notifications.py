@@ -1,7 +1,6 @@
 """Messages that the centre starts: by API, and by campaigns over mail."""
 
 import contextlib
-import uuid
 
 import pytest
 
@@ -11,14 +10,11 @@ from support.waiting import until, until_equal
 
 
 class Notification:
-    """A message that is sent by the API, by default as the division's integration. Each has its own key."""
+    """A message that is sent by the API, by default as the division's integration."""
 
     def __init__(self, provider, to, api=None, **fields):
         self.api = api or provider.centre.integration
-        body, key = notification(provider, to, **fields), {"Idempotency-Key": uuid.uuid4().hex}
-        response = self.api.request("POST", "/notifications", body, headers=key)
-        assert response.status_code == 202, response.text
-        self.id = response.json()["id"]
+        self.id = self.api.post("/notifications", notification(provider, to, **fields))["id"]
 
     def read(self):
         return self.api.get(f"/notifications/{self.id}")

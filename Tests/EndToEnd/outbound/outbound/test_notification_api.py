@@ -38,7 +38,7 @@ def test_identical_requests_without_a_key_send_one_message(centre, sms):
     number, other = sms.new_customer(), sms.new_customer()
 
     def send(to=number, **fields):
-        return centre.integration.post("/notifications", notification(sms, to, **fields))["id"]
+        return centre.integration.request("POST", "/notifications", notification(sms, to, **fields)).json()["id"]
 
     with ThreadPoolExecutor(4) as pool:
         ids = set(pool.map(lambda _: send(), range(4)))

@@ -10,7 +10,6 @@ interface Problem {
   type?: string;
   title?: string;
   detail?: string;
-  errors?: { pointer: string }[];
 }
 
 /** A refused or failed request. Status 0 means that no response arrived, so the outcome is unknown. */
@@ -18,7 +17,6 @@ export class ApiError extends Error {
   readonly isOverload: boolean;
   /** Whether a new signed identity may help. */
   readonly refusesIdentity: boolean;
-  readonly refusedFields: string[];
 
   constructor(
     readonly status: number,
@@ -36,7 +34,6 @@ export class ApiError extends Error {
               problem.title ??
               t("We could not reach the chat service. Check your connection and try again.")),
     );
-    this.refusedFields = problem.errors?.map(({ pointer }) => pointer) ?? [];
     this.isOverload = problem.type === "overloaded";
     this.refusesIdentity = problem.type === "identity-expired" || problem.type === "invalid-identity";
     if (this.isOverload) this.message = t("We are very busy right now. Please try again in a moment.");
