@@ -32,8 +32,9 @@ extension ConversationTurn {
         guard let work = state.work else { return }
         let destination = state.pending?.destination
         let isFirst = state.ticketNumber == 0
-        // Only a transfer to a queue has a leaver. Otherwise the owner has chosen a colleague, or was lost.
-        let isForColleague = state.pending?.kind == .transfer && destination?.leaver == nil
+        // Its owner has chosen a colleague, was lost, or has had it taken back.
+        let keepsPosition = destination.map { $0.queue == state.currentQueue && $0.keepsAge } ?? true
+        let isForColleague = state.pending?.kind == .transfer && keepsPosition
         log(.ticketIssued(state.lastTicket + 1, destination?.queue ?? work.queue))
         var routing = work.routing
         // A ticket that is passed on after closing time, or because of it, must not overflow for the same closing

@@ -148,7 +148,7 @@ extension ReferencePlayer {
         case .queue(let queue):
             items[item].excludedUntil[agents[agent].plan.id] = now + .seconds(30)
             if !transfer.keepsAge { items[item].since = now }
-            enter(item, queue)
+            enter(item, queue, isPassedOn: transfer.keepsAge && queue == items[item].queue)
         case .agent(let target):
             (items[item].direct, items[item].isPastDirect) = (target, false)
             enter(item, items[item].queue, isPassedOn: true)

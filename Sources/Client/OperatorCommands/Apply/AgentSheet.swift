@@ -163,7 +163,8 @@ struct AgentSheet {
             let agents = present.filter { !assigned.contains($0) }.map { YAMLNode(.text($0), line: line) } + new
             guard Set(agents.compactMap(\.text)) != Set(present) else { continue }
             let body = CentreFile.memberList(agents, line: line)
-            let list = stored.first { $0["id"]?.text == queue }
+            // An export leaves empty lists out.
+            let list: JSONValue = stored.first { $0["id"]?.text == queue } ?? ["items": .list([])]
             file.entries.append(
                 .init(kind: CentreFile.members, id: queue, body: body, place: "", file: file.name, expected: list))
         }

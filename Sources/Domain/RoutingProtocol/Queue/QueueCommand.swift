@@ -107,7 +107,7 @@ public struct Enqueue: Sendable, Equatable, WireValue {  // wire: since=23
     public var number: String?
     /// Whether it counts as answered at an agent's first reply, and not when an agent accepts it.
     public var awaitsReply = false  // wire: since=26
-    /// Whether its owner was lost, or has transferred it to a colleague. Neither is a new entry into the queue.
+    /// Whether it has left its owner, and keeps its queue and waiting time. That is no new entry into the queue.
     public var isPassedOn = false  // wire: since=26
     /// Whether the ticket represents a new contact in the waiting list.
     public var isOffered: Bool { role == .owner && assignment == nil && !routing.isFollowUp && !isPassedOn }

@@ -105,12 +105,12 @@ def test_a_message_that_the_centre_starts_is_no_conversation_until_the_customer_
         wait_for_totals(sue, "channels", messagesReceived=1, conversations=1)
 
 
-@pytest.mark.parametrize("has_replied", [False, True])
-def test_a_chat_whose_agent_is_lost_enters_its_queue_once(centre, sue, has_replied):
+@pytest.mark.parametrize(("lost", "has_replied"), [("agents", False), ("users", False), ("users", True)])
+def test_a_chat_whose_agent_is_lost_enters_its_queue_once(centre, sue, lost, has_replied):
     chat = centre.chat()
     if has_replied:
         chat.agent.api.post(f"{chat.path}/messages", {"text": "One moment"})
-    centre.admin.delete(f"/users/{chat.agent.id}")
+    centre.admin.delete(f"/{lost}/{chat.agent.id}")
     ben = working_agent(centre, "Ben", chat.queue)
     centre.accept(ben)
     ben.api.post(f"{chat.path}/messages", {"text": "How can I help?"})

@@ -204,12 +204,13 @@ class Colleague(JsonServer):
         return Reply(response.content, response.status_code)
 
 
-def test_a_member_who_is_added_during_the_import_stays(ctl, stack):
-    ctl.apply("agents: [{id: cleo, name: Cleo}]")
+@pytest.mark.parametrize("earlier", [[], ["anna"]])
+def test_a_member_who_is_added_during_the_import_stays(ctl, stack, earlier):
+    ctl.apply(f"agents: [{{id: cleo, name: Cleo}}]\nmembers: [{{queue: support, agents: {earlier}}}]")
     with Colleague(stack.admin) as server:
         result = Tandemctl(ctl.folder, server.url, stack.token("admin")).run(
             *IMPORT, "-", stdin="id,name,queues\nben,Ben,support", status=1
         )
 
     assert "members support" in result.stderr and "has been changed" in result.stderr
-    assert [each["agent"] for each in stack.admin.get("/queues/support/members")["items"]] == ["cleo"]
+    assert [each["agent"] for each in stack.admin.get("/queues/support/members")["items"]] == [*earlier, "cleo"]
