@@ -19,6 +19,8 @@ package struct ConversationTurn {
     var outgoing: [Outgoing] = []
     var notices: [Notice] = []
     var archived: [Archived] = []
+    /// The queue to which a typed work item has returned from its owner in this turn, with its waiting time.
+    var returnedTo: QueueID?
 
     package init(_ state: ConversationState, context: DecisionContext) {
         self.state = state

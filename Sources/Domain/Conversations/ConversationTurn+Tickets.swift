@@ -24,6 +24,7 @@ extension ConversationTurn {
     /// A typed work item is shelved instead, and then decides itself whether it needs a ticket.
     mutating func issueTicket() {
         guard state.id.isTypedWorkItem else { return enqueue(for: nil) }
+        if state.isPassedOn { returnedTo = state.currentQueue }
         log(.shelved(state.pending?.destination?.queue ?? state.currentQueue))
     }
 
@@ -32,9 +33,7 @@ extension ConversationTurn {
         guard let work = state.work else { return }
         let destination = state.pending?.destination
         let isFirst = state.ticketNumber == 0
-        // Its owner has chosen a colleague, was lost, or has had it taken back.
-        let keepsPosition = destination.map { $0.queue == state.currentQueue && $0.keepsAge } ?? true
-        let isForColleague = state.pending?.kind == .transfer && keepsPosition
+        let isForColleague = state.isPassedOn || returnedTo == work.queue
         log(.ticketIssued(state.lastTicket + 1, destination?.queue ?? work.queue))
         var routing = work.routing
         // A ticket that is passed on after closing time, or because of it, must not overflow for the same closing
@@ -57,6 +56,13 @@ extension ConversationTurn {
 }
 
 extension ConversationState {
+    /// Whether it is leaving its owner for a colleague of the same queue: a chosen one, or any if the owner was lost or
+    /// has had it taken back.
+    fileprivate var isPassedOn: Bool {
+        guard let pending, pending.kind == .transfer else { return false }
+        return pending.destination.map { $0.queue == currentQueue && $0.keepsAge } ?? true
+    }
+
     /// A conversation that reopened under a lease still has the number of its last, withdrawn ticket.
     func isLive(_ ticket: Ticket) -> Bool { ticket == self.ticket && hasTicket }
 

@@ -72,6 +72,16 @@ def test_a_chat_that_is_passed_to_a_colleague_enters_its_queue_once(centre, sue)
     assert sue.get("/statistics", groupBy="agent", agent=ben.id)["items"][0]["answered"] == 1
 
 
+def test_a_task_whose_agent_is_lost_enters_its_queue_once(centre, work, sue):
+    ann = work.agent()
+    work.connected(work.worktype(), ann)
+    centre.admin.delete(f"/agents/{ann.id}")
+    centre.accept(work.agent("Ben"))
+
+    wait_for_totals(sue, "agents", accepted=2)
+    expect_figures(sue, offered=1, answered=1, leftQueue=1)
+
+
 def test_a_consulted_colleague_takes_over_without_a_new_entry(centre, sue):
     queue = centre.queue()
     ann = working_agent(centre, "Ann", queue)
