@@ -1,5 +1,4 @@
 import AppCore
-import Database
 import Foundation
 import TandemSDK
 
@@ -55,7 +54,9 @@ struct ClusterPeriods: Sendable {
         guard let age = try await installationAge(services), age >= standardDays else { return }
         let periods = try await ClusterPeriods(services)
         guard periods.usesDefault else { return }
-        try await services.cluster.client(for: .retention).saveOrganization(periods.organization)
+        let author = Principal(
+            id: "apps:retention", name: "Retention", clusterRoles: [.admin], divisions: ["*"], permissions: [])
+        try await services.cluster.client(for: author).saveOrganization(periods.organization)
     }
 
     func bytes(of kind: String) -> Int? { stored.first { $0.kind == kind }?.bytes }
@@ -81,8 +82,7 @@ struct ClusterPeriods: Sendable {
         }
         try await services.publishProtections()
         try await services.cluster.client(for: user).saveOrganization(changed)
-        try await Revocable.clusterPeriods(state: "\(changed.jsonText())::text")
-            .note(["organization"], services.hub, in: services.database)
+        await services.noteOrganization()
         try await services.jobs.schedule(RetentionSweep.name, key: "", at: services.now)
     }
 
@@ -91,9 +91,4 @@ struct ClusterPeriods: Sendable {
         try await RetentionPeriods(in: services.database).installedAt
             .map { max(0, Int(services.now.timeIntervalSince($0)) / 86_400) }
     }
-}
-
-extension Principal {
-    static let retention = Principal(
-        id: "apps:retention", name: "Retention", clusterRoles: [.admin], divisions: ["*"], permissions: [])
 }

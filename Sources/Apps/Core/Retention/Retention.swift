@@ -11,10 +11,6 @@ package enum Retention: Feature {
     /// The sweeps of release 5f47f1c, whose pending jobs would otherwise count as overdue.
     private static let replacedJobs = ["callDetails.expire", "capture.sweep", "caseSystems.prune", "journeys.prune"]
 
-    package static func declare(in declarations: inout Registry.Declarations) {
-        declarations.provide((any RevocationSource.Type).self, by: Self.self)
-    }
-
     package static func personalData(_ services: Services) -> (any PersonalData)? { nil }
 
     package static func install(in registry: inout Registry, _ services: Services) {

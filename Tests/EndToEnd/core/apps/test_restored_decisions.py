@@ -93,18 +93,23 @@ def test_reports_and_alerts_go_to_no_one_who_was_removed_or_has_stopped_them(sta
         refused(stack.admin.request("GET", "/alert-destinations/agency"), 404)
 
 
-def test_a_restored_cluster_has_the_periods_that_were_lengthened_since_its_backup(tmp_path):
-    def set_periods(stack, **days):
-        for kind, length in days.items():
-            stack.admin.put(f"/retention/{kind}", {"days": length})
-
+@pytest.mark.parametrize("way", ["page", "route", "file"])
+def test_a_restored_cluster_has_the_periods_and_masking_that_were_tightened_since_its_backup(tmp_path, way):
+    newest = {"conversationDays": 3000, "journeyDays": 4000, "cardNumbers": "keep" if way == "page" else "mask"}
     with Stack() as old:
-        set_periods(old, conversations=30, journeys=60)
+        old.admin.put("/organization", {"conversationDays": 30, "journeyDays": 60, "cardNumbers": "keep"})
         back_up(old, tmp_path)
-        set_periods(old, journeys=4000, conversations=3000)
+        if way == "page":
+            old.admin.put("/retention/journeys", {"days": 4000})
+            old.admin.put("/retention/conversations", {"days": 3000})
+        elif way == "route":
+            old.admin.put("/organization", newest)
+        else:
+            entry = {"kind": "organization", "id": "organization", "document": newest}
+            assert old.admin.post("/app-configuration/apply", {"entries": [entry]})["applied"]
         run_backup(old, tmp_path, "keys", "keys")
 
     with Stack() as new:
         restore(new, tmp_path)
 
-        assert [kinds(new)[kind]["days"] for kind in ("conversations", "journeys")] == [3000, 4000]
+        assert new.admin.get("/organization").items() >= newest.items()

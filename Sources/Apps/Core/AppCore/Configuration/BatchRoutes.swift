@@ -80,9 +80,14 @@ struct BatchRoutes: Sendable {
             try await services.publishProtections()
         }
         defer { services.organizationZone.invalidate() }
-        return try await OrganizationZone.$pending.withValue(organization.flatMap(Self.zone)) {
+        let report = try await OrganizationZone.$pending.withValue(organization.flatMap(Self.zone)) {
             try await run(batch, by: user, services)
         }
+        if report.isApplied, Services.lastingOrganizationFields.contains(where: { organization?.document?[$0] != nil })
+        {
+            await services.noteOrganization()
+        }
+        return report
     }
 
     /// Returns the time zone that the organization's entry sets, or nil if it keeps the present one.

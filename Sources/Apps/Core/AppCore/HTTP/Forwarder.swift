@@ -66,6 +66,7 @@ enum Forwarder {
             if request.uri.path == TandemClient.basePath + "/organization" {
                 call.services.organizationZone.invalidate()
             }
+            if response.status < 300 { await noteOrganization(call, body: body) }
             return Response(
                 status: .init(code: response.status), headers: fields(of: response),
                 body: .init(byteBuffer: ByteBuffer(bytes: response.body)))
@@ -127,6 +128,15 @@ enum Forwarder {
             (try? await call.principal())?.clusterRoles.contains(.admin) == true
         else { return }
         try await call.services.publishProtections()
+    }
+
+    /// Makes the organization outlast a restore, if the request may have set its periods or masking.
+    private static func noteOrganization(_ call: Call, body: [UInt8]) async {
+        let path = call.request.uri.path.dropFirst(TandemClient.basePath.count)
+        guard path == "/organization" || path == "/configuration/apply",
+            Services.lastingOrganizationFields.contains(where: { body.firstRange(of: Array($0.utf8)) != nil })
+        else { return }
+        await call.services.noteOrganization()
     }
 
     /// Whether the caller relies on a session or an OAuth client's token, which only the applications can check.

@@ -37,7 +37,8 @@ package struct Revocations: Sendable {
     package init(_ services: Services) { self.services = services }
 
     private var kinds: [Revocable] {
-        [.newDocument, .document] + services.providers(of: (any RevocationSource.Type).self).flatMap { $0.revocables }
+        [.newDocument, .document, .organization()]
+            + services.providers(of: (any RevocationSource.Type).self).flatMap { $0.revocables }
     }
 
     static func number(at time: Date) -> Int { Int(time.timeIntervalSince1970 * 1_000) }
