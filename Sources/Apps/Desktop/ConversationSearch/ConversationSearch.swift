@@ -85,6 +85,7 @@ package enum ConversationSearch: ConversationTextObserver {
     package static func declare(in declarations: inout Registry.Declarations) {
         declarations.provide((any ConversationTextObserver.Type).self, by: Self.self)
         declarations.provide((any MentionSource.Type).self, by: ConversationMentions.self)
+        declarations.provide((any SearchAuditor.Type).self, by: SearchAudit.self)
     }
 
     package static func personalData(_ services: Services) -> (any PersonalData)? { SearchData(services: services) }

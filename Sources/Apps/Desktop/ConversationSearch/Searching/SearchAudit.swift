@@ -2,9 +2,10 @@ import Accounts
 import AppCore
 import Database
 import Foundation
+import MessageStore
 
 /// The record of searches. It leaves out the typed text, which often names a customer and which no erasure could find.
-struct SearchAudit {
+struct SearchAudit: SearchAuditor {
     struct Entry: APIModel {
         static let schemaName = "SearchAuditEntry"
         static let rules = [
@@ -38,14 +39,14 @@ struct SearchAudit {
 
     let services: Services
 
-    /// - Parameter divisions: those of the conversations. A search that found nothing belongs to the user's.
-    func record(
-        _ request: SearchRequest, by user: Principal, showing ids: [String], in divisions: [String]
+    /// A search that found nothing belongs to the user's divisions.
+    static func recordSearch(
+        with filters: [String], by user: Principal, showing ids: [String], in divisions: [String], _ services: Services
     ) async throws {
         try await services.database.query(
             """
             INSERT INTO search_audit (time, author, filters, conversations, divisions)
-            VALUES (\(services.now), \(user.id), \(request.parameters), \(ids),
+            VALUES (\(services.now), \(user.id), \(filters), \(ids),
                 \(ids.isEmpty ? user.divisions : divisions))
             """)
     }

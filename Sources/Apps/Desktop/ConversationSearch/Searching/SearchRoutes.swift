@@ -32,8 +32,8 @@ enum SearchRoutes {
         let request = try SearchRequest(call)
         await Indexer(services: call.services).catchUp(for: user)
         let (results, divisions) = try await SearchStore(services: call.services).search(request, for: user)
-        try await SearchAudit(services: call.services).record(
-            request, by: user, showing: results.items.map(\.id), in: divisions)
+        try await SearchAudit.recordSearch(
+            with: request.parameters, by: user, showing: results.items.map(\.id), in: divisions, call.services)
         return results
     }
 

@@ -84,7 +84,7 @@ enum CoachingRoutes {
             Route(.post, "\(path)/notes", "Add a note", access: any, statuses: [201]) {
                 (call, user, note: NewCoachingNote) in
                 try await AppointmentStore(call.services).addNote(
-                    note.text, isPrivate: note.isPrivate, to: read(call, user).id, by: user)
+                    call.services.masked(note.text), isPrivate: note.isPrivate, to: read(call, user).id, by: user)
                 return try await detail(call, user)
             },
             Route(.delete, "\(path)/notes/{note}", "Delete a note of yours", access: any) { call, user in

@@ -1,6 +1,7 @@
 import AppCore
 import Foundation
 import JSONDocuments
+import MessageStore
 
 /// Finds interactions by their words, topics, sentiment and facts.
 struct SearchRoutes: Sendable {
@@ -47,6 +48,11 @@ struct SearchRoutes: Sendable {
         let page = try await store.search(search, for: user)
         let shown = try await store.shownLines(of: page.items.map(\.id), for: search)
         let missing = try await CoverageStore(stores.services).missingSeconds(in: page.items.map(\.id))
+        for auditor in stores.services.providers(of: (any SearchAuditor.Type).self) {
+            try await auditor.recordSearch(
+                with: ["quality"], by: user, showing: page.items.map(\.conversation),
+                in: Set(page.items.map(\.division)).sorted(), stores.services)
+        }
         return page.map { interaction in
             InteractionHit(
                 interaction: interaction, line: shown[interaction.id]?.position, passage: shown[interaction.id]?.line,

@@ -20,7 +20,8 @@ struct EvaluationActions {
     let services: Services
 
     func save(_ draft: EvaluationDraft, releases: Bool) async throws -> StoredEvaluation {
-        try await services.database.transaction { transaction in
+        let sheet = try await draft.sheet.masked(services)
+        return try await services.database.transaction { transaction in
             let store = EvaluationStore(services, in: transaction)
             let stored = try await store.read(id, for: user, locks: true)
             let evaluation = stored.summary
@@ -37,10 +38,10 @@ struct EvaluationActions {
             let problems = draft.sheet.problems(in: form, isFinal: releases, mayOmit: Set(omitted))
             guard problems.isEmpty else { throw Problem.invalid(problems).moved(to: "/sheet") }
             if releases {
-                try await release(stored, draft.sheet, form, in: transaction)
+                try await release(stored, sheet, form, in: transaction)
             } else {
                 try await store.saveDraft(
-                    draft.sheet, state: evaluation.state == .assigned ? .inProgress : evaluation.state,
+                    sheet, state: evaluation.state == .assigned ? .inProgress : evaluation.state,
                     of: evaluation.id)
             }
             return try await store.read(id, for: user)
@@ -72,6 +73,7 @@ struct EvaluationActions {
 
     func respond(_ comment: String?, disputes: Bool) async throws -> StoredEvaluation {
         guard comment != nil || !disputes else { throw Problem.invalid("/comment", "must say what should be reviewed") }
+        let masked = try await services.masked(comment) { mask, text in text.map { mask.text($0) } }
         return try await services.database.transaction { transaction in
             let store = EvaluationStore(services, in: transaction)
             let stored = try await store.read(id, for: user, locks: true)
@@ -87,7 +89,7 @@ struct EvaluationActions {
                 throw Problem.conflict("An evaluation can be disputed at most \(Self.disputeLimit) times.")
             }
             let event = EvaluationEvent(
-                action: disputes ? "dispute" : "acknowledge", author: user.name, time: services.now, comment: comment,
+                action: disputes ? "dispute" : "acknowledge", author: user.name, time: services.now, comment: masked,
                 score: nil)
             try await store.setState(disputes ? .disputed : .acknowledged, event: event, of: evaluation.id)
             try await evaluation.clearNotice(of: user.id, services, in: transaction)

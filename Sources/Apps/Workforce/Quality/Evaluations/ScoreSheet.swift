@@ -25,6 +25,16 @@ package struct ScoreSheet: APIModel {
 
     init() {}
 
+    /// Returns the sheet with the card numbers in its comments masked.
+    func masked(_ services: Services) async throws -> ScoreSheet {
+        var sheet = self
+        if let comment { sheet.comment = try await services.masked(comment) }
+        for (question, answer) in answers {
+            if let comment = answer.comment { sheet.answers[question]?.comment = try await services.masked(comment) }
+        }
+        return sheet
+    }
+
     /// A sheet with the groups' default answers.
     init(starting form: EvaluationForm) {
         for group in form.groups where group.defaultAnswer != .empty {
