@@ -10,6 +10,8 @@ from deployment.system import ETC, Failure
 
 PAGE_LIMIT = 1000
 SEPARATOR = "\x1e"
+# The route is unknown, or needs a higher version floor.
+ABSENT = ("404", "422")
 
 
 class Api:
@@ -19,14 +21,15 @@ class Api:
         self._token = token
 
     def get(self, path: str) -> Any:
-        """Returns None for a route that this release lacks. A list has the items of all its pages."""
+        """Returns None for a route that this release or floor lacks. A list has the items of all its pages."""
         return self.get_all([path])[0]
 
     def get_all(self, paths: list[str]) -> list[Any]:
         return [self._with_further_pages(path, page) for path, page in zip(paths, self._request(paths), strict=True)]
 
     def post(self, path: str, body: object) -> None:
-        self._request([path], f"json = {json.dumps(json.dumps(body))}")
+        if self._request([path], f"json = {json.dumps(json.dumps(body))}") == [None]:
+            raise Failure(f"{self._server}/api/v1{path} on {self._machine.name} refused {json.dumps(body)}.")
 
     def _with_further_pages(self, path: str, first: Any) -> Any:
         page = first
@@ -55,7 +58,7 @@ class Api:
 
     def _parse(self, path: str, body: str, outcome: str) -> Any:
         status, _, error = outcome.partition(" ")
-        if status == "404":
+        if status in ABSENT:
             return None
         try:
             if not error:
