@@ -37,9 +37,10 @@ def unencrypted_payments(settings: Settings, private_trunks: Collection[str]) ->
 
 
 def unencrypted_secrets(settings: Settings, private_trunks: Collection[str]) -> list[Change]:
-    """The list of bots does not show their slots, so any bot may have a sensitive one."""
-    steps = (step for flow in settings.published_flows.values() for step in flow["steps"])
-    if not any(step.get("verifyAction") or step.get("sensitive") or step["type"] == "bot" for step in steps):
+    steps = [step for flow in settings.published_flows.values() for step in flow["steps"]]
+    intents = [intent for bot in settings.items("/bots") for intent in bot.get("intents", [])]
+    slots = [slot for intent in intents for slot in intent.get("slots", [])]
+    if not any(each.get("verifyAction") or each.get("sensitive") for each in steps + slots):
         return []
     return change(
         "Flows and bots ask for no PIN or sensitive answer on these trunks and desk phones without TLS and SRTP.",

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 
 from deployment.settings import Change, Json, Settings, change
 
-CUSTOMER_FIELD = re.compile(r"(?<![\w.])customer(?:\.\w+|\[)")
+CUSTOMER_FIELD = re.compile(r"(?<![\w.])customer(?:\.\??\w+|\[)")
 PERSON = re.compile(r"customer|e-?mail|phone|mobile|callerNumber", re.IGNORECASE)
 LAST_STEPS = ("transfer", "end", "disconnect")
 
@@ -36,6 +36,18 @@ def lists_for_agents(settings: Settings) -> list[Change]:
         f"These do-not-contact lists also stop {stopped}.",
         (each["id"] for each in settings.items("/do-not-contact-lists") if not each.get("campaignsOnly")),
         "Set campaignsOnly on a list that must not, or name it in a request's ignoredDoNotContactLists.",
+    )
+
+
+def providers_for_agents(settings: Settings) -> list[Change]:
+    return change(
+        "The providers of these do-not-contact lists are also asked before agents' calls.",
+        (
+            each["id"]
+            for each in settings.items("/do-not-contact-lists")
+            if each.get("providerUrl") and not each.get("campaignsOnly") and "providerChecksAgents" not in each
+        ),
+        "Set providerChecksAgents to false on a list whose provider must not be asked.",
     )
 
 
@@ -171,6 +183,28 @@ def claimed_treatments(settings: Settings) -> list[Change]:
             if widget.get("askEmail") and widget.get("greetVerifiedOnly") is not False
         ),
         "Use a signed identity, or set routeByClaim afterwards.",
+    )
+
+
+def claimed_scripts(settings: Settings) -> list[Change]:
+    return change(
+        "For a typed address, these agent scripts get only what the person gave, until an agent confirms it.",
+        (
+            each["id"]
+            for each in settings.items("/agent-scripts")
+            if CUSTOMER_FIELD.search(json.dumps(each.get("pages")))
+        ),
+        "Ask agents to press Confirm identity once they have checked it.",
+    )
+
+
+def read_backs(settings: Settings) -> list[Change]:
+    steps = [step for flow in settings.published_flows.values() for step in flow["steps"]]
+    with_tasks = {step.get("bot") for step in steps if step["type"] == "bot" and step.get("tasks")}
+    return change(
+        "These bots ask for a confirmation before a task whose data action is not safe to repeat.",
+        (bot["id"] for bot in settings.items("/bots") if bot["id"] in with_tasks and "confirms" not in bot),
+        'Add the "yes" to the tests of their flows, or set confirms to false.',
     )
 
 

@@ -2,7 +2,7 @@
 
 from deployment import release
 from deployment.machine import Machine
-from deployment.system import ETC, STATE, Failure, write
+from deployment.system import ETC, STATE, write
 
 # The lines of nginx.conf as earlier releases wrote them, and as they are now.
 SITE_CHANGES = {
@@ -18,15 +18,6 @@ IMPORT_LIMIT = "        client_max_body_size 1g;\n"
 
 def is_needed(machines: list[Machine]) -> bool:
     return any(release.of_folder(machine) < release.FLOOR for machine in machines)
-
-
-def check(nodes: list[Machine]) -> None:
-    """Refuses a setting with which a node would not start, before any machine has the package."""
-    if limited := [machine.name for machine in nodes if "journeyMiB" in machine.node().section("data")]:
-        raise Failure(
-            f"This release has no data.journeyMiB. Delete it on {', '.join(limited)}, and limit the age with "
-            "journeyDays instead. Below version floor 3, first see CHANGELOG.md. Nothing was changed."
-        )
 
 
 def apply(machines: list[Machine]) -> None:

@@ -8,6 +8,8 @@ from urllib.parse import quote
 Json = dict[str, Any]
 PATHS = [
     "/action-maps",
+    "/agent-scripts",
+    "/bots",
     "/call-limits",
     "/campaigns",
     "/card-masking",

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from deployment import backups, changes, folder_upgrade, placement, release, remote
+from deployment import backups, changes, file_changes, folder_upgrade, placement, release, remote
 from deployment.installation import Installation
 from deployment.settings import Change, Settings, change
 from deployment.system import Failure, retry
@@ -49,8 +49,8 @@ class Upgrade:
         installation = self._installation
         if self._choices.private_trunks and not (self._has_data and self._is_this_release):
             raise Failure("--private-trunks is for an upgrade to this release. Nothing was changed.")
-        if self._is_this_release:
-            folder_upgrade.check(installation.nodes)
+        if self._is_this_release and self._is_from_earlier:
+            file_changes.require_startable(installation.nodes)
         if self.is_due and (expected := self._changes()):
             changes.confirm(expected, self._choices.is_accepted)
         key_holder = self._prepare_folder() if self._is_this_release else None
@@ -104,6 +104,7 @@ class Upgrade:
         zones = placement.zones_of(nodes)
         moving = len(placement.lacking_copies(shards, zones) or placement.crowded(shards, zones))
         return [
+            *file_changes.verified_databases(self._installation.machines),
             *change(
                 "These machines start to take a daily backup, and keep each for 14 days.",
                 (machine.name for machine in backups.lacking(nodes)),

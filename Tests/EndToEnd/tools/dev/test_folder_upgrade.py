@@ -1,5 +1,6 @@
 """tandem-deploy gives the folder of an earlier release the protections of a new one."""
 
+import contextlib
 import re
 import subprocess
 
@@ -66,13 +67,34 @@ def test_an_upgraded_folder_has_the_site_and_the_health_checks_of_a_new_one(new,
     load("machine_files").check_release(first)
 
 
-def test_a_removed_setting_of_a_node_is_refused(earlier, load):
-    load("folder_upgrade").check(earlier)
+@pytest.mark.parametrize(
+    ("key", "value", "refusal"),
+    [
+        ("data", {"journeyMiB": 100}, "n2.yaml: Delete data.journeyMiB"),
+        ("tokens", {"providers": [{"issuer": "x", "claims": {"roles": "groups"}}]}, "Add roles to the provider x"),
+        ("tokens", {"issuer": "x", "claims": {"divisions": ["units", "memberOf"]}}, "Add divisions .* of memberOf"),
+        ("tokens", {"providers": [{"claims": {"roles": "groups"}, "roles": {"admin": ["ours"]}}]}, None),
+    ],
+)
+def test_a_setting_with_which_a_node_would_not_start_is_refused(earlier, load, key, value, refusal):
     settings = earlier[1].node()
-    settings.set("data", {"journeyMiB": 100})
+    settings.set(key, value)
     settings.save()
-    with pytest.raises(load("system").Failure, match="no data.journeyMiB. Delete it on n2,"):
-        load("folder_upgrade").check(earlier)
+    with pytest.raises(load("system").Failure, match=refusal) if refusal else contextlib.nullcontext():
+        load("file_changes").require_startable(earlier)
+
+
+def test_a_database_on_another_machine_is_named_unless_it_has_an_sslmode(earlier, load):
+    def is_named(url):
+        settings = earlier[0].applications()
+        settings.set("database", {"url": url})
+        settings.save()
+        return [change.affected for change in load("file_changes").verified_databases(earlier)] == [["n1"]]
+
+    assert load("file_changes").verified_databases(earlier) == []
+    assert all(map(is_named, ["postgresql://a:b@localhost,db:5432/t", "postgres://db", "host=db dbname=t"]))
+    kept = ["postgresql://db/t?sslmode=require", "postgresql://a@[::1]:5/t", "postgresql:///t?host=/run", "dbname=t"]
+    assert not any(map(is_named, kept))
 
 
 def test_both_machines_get_one_new_backup_key(earlier, load):

@@ -108,6 +108,7 @@ def test_campaigns_are_named_with_the_rules_that_they_did_not_obey(named):
     assert named("09:00 to 20:00") == ["renewals", "tour-reminders"]
     assert named("answering machines") == ["shop-spring-sale"]
     assert named("single messages") == ["register", "shop-opt-outs"]
+    assert named("providers of these") == ["register"]
     assert named("seven days") == ["east", "kept-kept"]
 
 
@@ -157,7 +158,7 @@ def test_lookups_consents_and_pins_are_named_where_they_need_a_proof_or_encrypti
     assert named("these data actions", **given) == ["hello (find)"]
     assert named("record a consent", **given) == ["hello (grant)"]
     assert named("no PIN", trunks=trunks, private=["vpn"], **given) == ["udp"]
-    assert named("no PIN", trunks=trunks, flows=[]) == []
+    assert named("no PIN", trunks=trunks, flows=[], bots=[]) == []
 
 
 def test_an_action_map_is_named_if_it_routes_by_the_customer(named):
@@ -165,6 +166,20 @@ def test_an_action_map_is_named_if_it_routes_by_the_customer(named):
         return {"id": field, "action": "chat", "routes": [{"conditions": [{"field": field}]}]}
 
     assert named("action maps", action_maps=[routed("customer.segment"), routed("page")]) == ["customer.segment"]
+
+
+def test_scripts_and_bots_are_named_if_they_read_the_customer_or_start_tasks(named):
+    assert named("agent scripts") == ["order-help"]
+    secret = {"id": "asks", "intents": [{"slots": [{"sensitive": True}]}]}
+    assert named("no PIN", bots=[secret], flows=[], desk_phones=[]) == ["carrier", "tour-routed"]
+    steps = [{"id": name, "type": "bot", "bot": name, "tasks": [{"next": "x"}]} for name in ("asks", "chosen")]
+    given = {
+        "flows": [{"id": "a", "publishedVersion": 1}],
+        "paths": {"/flows/a/versions/1": {"document": {"steps": steps}}},
+    }
+    assert named("confirmation", bots=[secret, {"id": "chosen", "confirms": False}, {"id": "idle"}], **given) == [
+        "asks"
+    ]
 
 
 def test_an_installation_without_documents_has_no_changes(load):
