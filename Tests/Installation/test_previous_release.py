@@ -39,13 +39,19 @@ def centre(old_package, reader, workstation, servers):
     return centre
 
 
-def test_the_upgrade_keeps_every_write_the_sessions_and_the_edits(centre, reader, servers):
+def running_patroni(server):
+    status = server.run(f"""cd /etc/tandem-database
+        curl -sS --cacert authority.pem --cert member.pem --key member.key https://{server.name}:8008/patroni""")
+    return json.loads(status)["patroni"]["version"]
+
+
+def test_the_upgrade_replaces_patroni_and_keeps_every_write_the_sessions_and_the_edits(centre, reader, servers):
     with writing(servers) as acknowledged:
         reader.type("apt-get install --yes --reinstall ./tandem_*.deb; tandem-deploy acme tandem_*.deb --yes")
 
-    stored = sql(primary(servers), "TABLE written").split()
+    stored = sql(primary(servers), "TABLE probe.written").split()
     assert acknowledged and set(acknowledged) - set(stored) == set()
-    sql(primary(servers), "DROP TABLE written")
+    assert [running_patroni(server) for server in servers] == ["5.0.0"] * 3
     centre.continue_conversation("After the upgrade")
     assert json.loads(reader.type("tandemctl version-floor show -o json"))["floor"] == NEW_FLOOR
     for server in servers:

@@ -1,4 +1,4 @@
-"""Who may take Patroni's leader key after it has vanished, as it can when a stalled member of etcd wakes."""
+"""Who may become the primary after Patroni's leader key has vanished, and what a new primary acknowledges."""
 
 import contextlib
 import json
@@ -6,7 +6,7 @@ import json
 import pytest
 
 from hosts.guide import issue_public_certificate
-from scratch.cluster import primary, sql
+from scratch.cluster import PSQL, primary, sql
 from scratch.reader import Reader
 from support.waiting import until, until_equal
 
@@ -18,6 +18,7 @@ REVOKE_LEASES = "for lease in $(etcdctl lease list | tail -n +2); do etcdctl lea
 LEADER, SYNC = "/service/tandem/leader", "/service/tandem/sync"
 PATRONI = "systemctl kill --kill-whom=main --signal={} tandem-patroni"
 POSTGRES = "pkill -{} --euid tandem-database --exact postgres"
+CHECKPOINTER = "pkill -{} --euid tandem-database --full 'postgres: .*checkpointer'"
 FAILOVER_SECONDS = 120
 
 
@@ -60,6 +61,14 @@ def stored(server, key):
     return server.run(f"{ETCDCTL} etcdctl get --print-value-only {key}").strip()
 
 
+def synchronous_standby(server):
+    return json.loads(stored(server, SYNC))["sync_standby"]
+
+
+def named(servers, name):
+    return servers[int(name.removeprefix("n")) - 1]
+
+
 def expect_to_step_down(server):
     until(lambda: stored(server, LEADER) or not primary([server]), "the former primary to decide", FAILOVER_SECONDS)
     assert stored(server, LEADER) == ""
@@ -80,7 +89,7 @@ def test_a_woken_primary_does_not_discard_the_writes_of_its_successor(servers, f
 
 
 def test_a_primary_steps_down_for_a_successor_that_has_not_recorded_its_timeline(servers, first):
-    successor = json.loads(stored(first, SYNC))["sync_standby"]
+    successor = synchronous_standby(first)
     promotion = json.dumps(json.dumps({"leader": successor, "sync_standby": None}))
     with stalled(PATRONI, *(server for server in servers if server is not first)):
         first.run(f"{ETCDCTL} etcdctl txn <<'END'\n\nput {SYNC} {promotion}\ndel {LEADER}\n\n\nEND")
@@ -106,3 +115,36 @@ def test_the_primary_stays_when_all_leases_are_revoked(first):
     assert until(lambda: stored(first, LEADER), "a leader") == name
     wait_until_replicated(first)
     assert sql(first, "SELECT pg_postmaster_start_time()") == started
+
+
+def test_a_standby_that_was_replaced_after_it_took_the_leader_key_is_not_promoted(servers, first):
+    name = synchronous_standby(first)
+    replaced = named(servers, name)
+    others = [server for server in servers if server is not replaced]
+    with contextlib.ExitStack() as later:
+        with stalled(PATRONI, replaced), stalled(POSTGRES, replaced):
+            until(lambda: synchronous_standby(first) not in (name, None), "another standby", FAILOVER_SECONDS)
+            assert sql(first, "CREATE TABLE missed AS SELECT 42") == "SELECT 1"
+            later.enter_context(stalled(PATRONI, *others))
+            later.enter_context(stalled(POSTGRES, *others))
+            # The state after an election that came just before the replacement.
+            first.run(f"{ETCDCTL} etcdctl put {LEADER} {name} --lease $(etcdctl lease grant 600 | cut -d ' ' -f 2)")
+        until(lambda: primary([replaced]) or not stored(first, LEADER), "the standby to decide", FAILOVER_SECONDS)
+        assert primary([replaced]) is None
+    wait_until_replicated(first)
+    until(lambda: [sql(server, "TABLE missed") for server in servers] == ["42"] * 3, "the write on all machines")
+
+
+def test_a_new_primary_whose_checkpointer_is_busy_acknowledges_no_write_without_a_standby(servers, first):
+    name = synchronous_standby(first)
+    successor = named(servers, name)
+    others = [server for server in servers if server is not successor]
+    with stalled(CHECKPOINTER, successor):
+        first.run(f"tandem-patronictl switchover --force --candidate {name}")
+        streaming = "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'"
+        until_equal(lambda: sql(successor, streaming), "2", FAILOVER_SECONDS)
+        with stalled(PATRONI, *others), stalled(POSTGRES, *others):
+            successor.run(f"timeout 5 {PSQL} -c 'CREATE TABLE alone ()'", status=124)
+            waiting = "SELECT wait_event FROM pg_stat_activity WHERE query = 'CREATE TABLE alone ()'"
+            until_equal(lambda: sql(successor, waiting), "SyncRep")
+    wait_until_replicated(successor)

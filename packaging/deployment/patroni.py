@@ -34,19 +34,19 @@ class Patroni:
         if not self._service.is_current() or self._status().get("pending_restart"):
             others = [name for name in self._hosts if name != self._name]
             retry(lambda: self._require_healthy(others), f"the other members, before restarting {self._name}")
-            if self._member_with("leader") == self._name:
+            if self._leader() == self._name:
                 self.switch_over()
             self._service.restart()
         self._service.wait(lambda: self._require_healthy([self._name]))
 
     def switch_over(self) -> None:
         retry(lambda: self._require_healthy([]), "a primary and its standby")
-        primary, standby = self._member_with("leader"), self._successor()
+        primary, standby = self._leader(), self._successor()
         print(f"Moving the primary from {primary} to {standby}")
         self._send("/switchover", "--max-time", "120", "--json", json.dumps({"leader": primary, "candidate": standby}))
 
         def require_moved() -> None:
-            if self._member_with("leader") == primary:
+            if self._leader() == primary:
                 raise Failure(f"{primary} is still the primary.")
             self._require_healthy([primary, standby])
 
@@ -73,14 +73,17 @@ class Patroni:
 
     def _require_healthy(self, names: Iterable[str]) -> None:
         """Requires a primary that can commit, and that each named member is the primary or streams from it."""
-        primary = self._member_with("leader")
-        self._successor()
-        for name in {primary, *names}:
+        primary = self._leader()
+        # A standby that has stopped keeps its role until another can take it.
+        for name in {primary, self._successor(), *names}:
             status = self._request("/patroni", name)
             if name == primary and (status["state"], status.get("role")) != ("running", "primary"):
                 raise Failure(f"PostgreSQL on {name} is not yet running as the primary.")
             if name != primary and status.get("replication_state") != "streaming":
                 raise Failure(f"{name} does not replicate. To copy it again: tandem-patronictl reinit tandem {name}")
+
+    def _leader(self) -> str:
+        return self._member_with("leader", "promoted")
 
     def _successor(self) -> str:
         is_synchronous = self._request("/config").get("synchronous_mode")
