@@ -163,7 +163,7 @@ def test_the_transcript_has_what_the_caller_said(calls, ivr, people, sue):
     ann = calls.agent("Ann Lee", queue, tone=None)
     caller = ivr.call(ivr.number(queue=queue))
     ann.answer()
-    ivr.centre.wait_for_state(caller.id, "connected")
+    ann.wait_for("transcription", "on")
     let_pass(caller.call, 1)
     caller.say("Where is my parcel?")
     until(lambda: sue.api.get(f"{caller.path}/spoken-messages")["items"], "the transcription")
