@@ -1,5 +1,7 @@
 """Phone numbers with flows, and callers who listen, type and speak."""
 
+import contextlib
+import threading
 import time
 from functools import cached_property
 
@@ -66,8 +68,7 @@ class PhoneCaller:
         self.call, self._ivr, self._centre = call, ivr, ivr.centre
         # The number of sentences that `expect` has consumed.
         self._position = 0
-        # The number of read-backs that had ended before the last field was typed.
-        self._read_backs = 0
+        self._typist, self._typed_at = None, 0
         self._utterance, self._repeat_at = None, 0
 
     @cached_property
@@ -99,21 +100,33 @@ class PhoneCaller:
         return self
 
     def press(self, *keys):
-        """Types without waiting for the questions that the keys answer, except at `CORRECT`."""
-
-        def read_backs():
-            return sum(text in CONFIRMATION_REQUESTS for text in self.heard())
-
-        *fields, rest = "".join(keys).split(CORRECT)
-        for field in fields:
-            if field:
-                self._read_backs = read_backs()
-                self.call.press(field)
-            until(lambda: read_backs() > self._read_backs, "the end of the read-back")
-            self._read_backs += 1
-            self.call.press("1")
-        self.call.press(rest)
+        """Starts to type, without waiting for the questions that the keys answer except at `CORRECT`."""
+        first, *rest = "".join(keys).split(CORRECT)
+        if self._typist:
+            self._typist.join()
+        self._type(first)
+        if rest:
+            # Several callers can then pay at once, before any of them is asked again.
+            self._typist = threading.Thread(target=self._confirm_and_type, args=[rest], daemon=True)
+            self._typist.start()
         return self
+
+    def _type(self, keys):
+        if keys:
+            self._typed_at = self.call.mark()
+            self.call.press(keys)
+
+    def _confirm_and_type(self, fields):
+        def is_asked():
+            heard = [text for text, _ in self._ivr.speech.recognise(self.call.audio(self._typed_at))]
+            # The first sound can be the rest of the previous request.
+            return self.call.has_ended() or CONFIRMATION_REQUESTS.intersection(heard[1:])
+
+        for field in fields:
+            # If no read-back comes, the test fails at whatever it waits for.
+            with contextlib.suppress(AssertionError):
+                until(is_asked, "the end of the read-back")
+                self._type("1" + field)
 
     def say(self, text):
         """Makes a sound that the speech server transcribes as the text."""
