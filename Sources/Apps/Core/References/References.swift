@@ -65,7 +65,10 @@ extension References: ChangeGuard {
         }
         try await check.begin(
             deleting: batch.entries.filter { $0.document == nil }.map(\.name), editing: edits.map(\.name))
-        return { [check] results in try await check.finish(hasRefusals: results.contains { $0.outcome == .refused }) }
+        return { [check] results in
+            guard results.contains(where: { $0.outcome != .unchanged }) else { return [:] }
+            return try await check.finish(hasRefusals: results.contains { $0.outcome == .refused })
+        }
     }
 
     package static func didChange(

@@ -87,7 +87,7 @@ def test_a_broken_document_stays_editable_but_gets_no_further_fault(centre):
 
 
 def test_force_gives_no_use_of_another_division(centre, other_centre):
-    role = centre.create("roles", "Widgets", permissions=["deployments.read", "deployments.manage"])
+    role = centre.create("roles", "Widgets", permissions=["deployments.manage"])
     ada, foreign = centre.user("Ada", ["rulesAuthor", role]).api, other_centre.queue()
     path = f"/web-deployments/{centre.deployment(centre.queue())}"
     widget = ada.get(path) | {"topics": [{"id": "help", "label": "Help", "queue": foreign}]}
