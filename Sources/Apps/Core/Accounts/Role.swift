@@ -72,8 +72,14 @@ extension ConfigurationStore<Role> {
         return false
     }
 
-    func requireKnown(_ ids: [String], at pointer: String = "/roles", in transaction: Transaction) async throws {
+    /// Refuses an unknown role, unless the change is forced. Such a role grants nothing.
+    /// - Parameter held: the roles before the change, which may have been deleted since.
+    func requireKnown(
+        _ ids: [String], besides held: [String]? = nil, at pointer: String = "/roles", in transaction: Transaction
+    ) async throws {
+        guard ChangeMode.current != .force else { return }
         for (index, id) in ids.enumerated() where ClusterRole(rawValue: id) == nil && ExtraRole(rawValue: id) == nil {
+            if held?.contains(id) == true { continue }
             guard try await document(id, in: transaction) != nil else {
                 throw Problem.invalid("\(pointer)/\(index)", "is neither a built-in nor a custom role")
             }

@@ -55,7 +55,7 @@ struct Users: Sendable {
             return try await exclusively { transaction in
                 let old = try await find(id: id, in: transaction)
                 try check(old, await hasAdministrator(in: transaction))
-                try await roles.requireKnown(input?.roles ?? [], in: transaction)
+                try await roles.requireKnown(input?.roles ?? [], besides: old?.user.roles, in: transaction)
                 try await write(id, input, hash, in: transaction)
                 let saved = try await record(
                     id, from: old?.user, passwordChanged: hash != nil, by: author, in: transaction)

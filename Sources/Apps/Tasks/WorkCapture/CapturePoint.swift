@@ -51,6 +51,7 @@ struct CapturePoint: ConfigurationKind {
         path: "capture-points", title: "Capture points", singular: "capture point",
         description: "Take in tasks from a source system or a file, and classify them.",
         read: .readCapturePoints, write: .manageCapturePoints, isShared: false)
+    static let dependentFields = ["columns/*/field", "lookups/*/inputs/*"]
     static let rules: [String: FieldRule] = [
         "name": FieldRule(.text(1...200)), "description": FieldRule(.text(1...1_000)),
         "division": FieldRule(.identifier, note: "Without one, only users of all divisions can use it."),

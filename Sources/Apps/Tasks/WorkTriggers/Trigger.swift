@@ -12,6 +12,7 @@ struct Trigger: ConfigurationKind {
         path: "triggers", title: "Triggers", singular: "trigger",
         description: "Call another system or run a flow when a task changes.", read: .readTriggers,
         write: .manageTriggers, isShared: false)
+    static let dependentFields = ["attributes/*", "inputs/*"]
     static let rules: [String: FieldRule] = [
         "name": FieldRule(.text(1...200)),
         "description": FieldRule(.text(0...2_000)),

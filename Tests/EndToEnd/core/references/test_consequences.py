@@ -9,6 +9,7 @@ from support.flow_runs import new_phone, publish, publish_flow, step
 from support.providers.mail import Mail
 from support.references import WITHOUT_EMAIL, Routing, changed, strictly, would_break
 from support.tandemctl import Tandemctl
+from support.triggers import create_trigger, item_flow
 from support.waiting import until
 
 
@@ -84,6 +85,30 @@ def test_a_broken_document_stays_editable_but_gets_no_further_fault(centre):
 
     elsewhere = centre.admin.get(widget) | {"topics": [{"id": "help", "label": "Help", "queue": "nowhere"}]}
     assert pointers(centre.admin.request("PUT", widget, elsewhere)) == ["/topics/0/queue"]
+
+
+def test_the_holder_of_a_deleted_role_stays_editable(centre):
+    role = centre.create("roles", "Temporary")
+    path = f"/users/{centre.user('Ann', [role]).id}"
+    centre.admin.delete(f"/roles/{role}")
+    user = {"username": centre.id("Ann"), "name": "Ann", "roles": [role], "divisions": [centre.division]}
+
+    assert centre.admin.put(path, user | {"disabled": True})["disabled"]
+    assert pointers(centre.admin.request("PUT", path, user | {"roles": [role, "unknown"]})) == ["/roles/1"]
+    assert centre.admin.force("PUT", f"{path}-copy", user | {"username": centre.id("Copy")})["roles"] == [role]
+
+
+def test_a_trigger_whose_flow_has_lost_an_input_stays_editable_and_can_be_copied_with_force(centre):
+    flow = item_flow(centre, inputs=["note"])
+    path = f"/triggers/{create_trigger(centre, 'created', flow=flow, inputs={'note': 'New'})}"
+    centre.admin.put(f"/flows/{flow}", centre.admin.get(f"/flows/{flow}/draft") | {"inputs": []})
+    assert list(would_break(centre.admin.request("POST", f"/flows/{flow}/publish", {}))) == ["Sync"]
+    centre.admin.force("POST", f"/flows/{flow}/publish", {})
+    paused = centre.admin.get(path) | {"enabled": False, "id": None}
+
+    assert not centre.admin.put(path, paused)["enabled"]
+    assert pointers(centre.admin.request("PUT", f"{path}-copy", paused)) == ["/inputs/note"]
+    assert centre.admin.force("PUT", f"{path}-copy", paused)["inputs"] == {"note": "New"}
 
 
 def test_force_gives_no_use_of_another_division(centre, other_centre):

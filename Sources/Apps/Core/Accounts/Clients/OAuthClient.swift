@@ -37,7 +37,10 @@ struct OAuthClient: StandbyKind {
     static func didChange(
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
-        if let new { return try await ConfigurationStore<Role>(services).requireKnown(new.roles, in: transaction) }
+        if let new {
+            return try await ConfigurationStore<Role>(services).requireKnown(
+                new.roles, besides: old?.roles, in: transaction)
+        }
         try await ClientSecrets.deleteAll(of: id, services, in: transaction)
     }
 }

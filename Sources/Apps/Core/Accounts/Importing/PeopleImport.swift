@@ -55,8 +55,7 @@ struct PeopleImport: Sendable {
     /// The cluster saves the agent while the user's transaction is open, so that a refusal by either changes neither.
     @Sendable func save(_ person: PeopleImporter.Person) async throws -> ImportOutcome {
         let outcome = try await users.exclusively { transaction in
-            try await users.roles.requireKnown(
-                person.user.roles.filter { person.previous?.roles.contains($0) != true }, in: transaction)
+            try await users.roles.requireKnown(person.user.roles, besides: person.previous?.roles, in: transaction)
             let owner = try await users.find(username: person.user.username, in: transaction)?.user.id
             let user = try await users.editing(person.id, by: author, in: transaction) { current in
                 guard try current?.json() == person.previous?.json(), owner == current?.id else {

@@ -30,7 +30,7 @@ struct GroupMapping: ConfigurationKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         let store = SCIMStore(users: Users(services: services, roles: .init(services)), mappings: .init(services))
-        try await store.users.roles.requireKnown(new?.roles ?? [], in: transaction)
+        try await store.users.roles.requireKnown(new?.roles ?? [], besides: old?.roles, in: transaction)
         try await transaction.lock("users")
         guard try await store.mappings.count(in: transaction) <= limit else {
             throw Problem.conflict("There can be at most \(limit) group mappings. Delete one first.")

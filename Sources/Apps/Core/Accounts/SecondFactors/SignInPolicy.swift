@@ -41,7 +41,9 @@ struct SignInPolicy: ConfigurationKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         try await ConfigurationStore<Role>(services)
-            .requireKnown(new?.secondFactorRoles ?? [], at: "/secondFactorRoles", in: transaction)
+            .requireKnown(
+                new?.secondFactorRoles ?? [], besides: old?.secondFactorRoles, at: "/secondFactorRoles", in: transaction
+            )
     }
 }
 

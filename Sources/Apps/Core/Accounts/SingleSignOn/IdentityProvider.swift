@@ -147,8 +147,10 @@ struct IdentityProvider: ConfigurationKind {
         _ id: String, from old: Self?, to new: Self?, _ services: Services, in transaction: Transaction
     ) async throws {
         let users = Users(services: services, roles: ConfigurationStore<Role>(services))
+        let held = (old?.mappings ?? []).flatMap(\.roles)
         for (index, mapping) in (new?.mappings ?? []).enumerated() {
-            try await users.roles.requireKnown(mapping.roles, at: "/mappings/\(index)/roles", in: transaction)
+            try await users.roles.requireKnown(
+                mapping.roles, besides: held, at: "/mappings/\(index)/roles", in: transaction)
         }
         try await transaction.lock("users")
         guard try await ConfigurationStore<Self>(services).count(in: transaction) <= limit else {

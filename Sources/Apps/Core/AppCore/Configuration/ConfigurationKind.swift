@@ -11,6 +11,9 @@ package protocol ConfigurationKind: APIModel {
     static var refusesDeletionInUse: Bool { get }
     /// The fields that name other documents within a longer text. Only for kinds that limit their number.
     static var referringTexts: [ReferenceField] { get }
+    /// The paths, as `sort/*/column`, of the fields that name no document but that a change of another one can break.
+    /// A document must be safe to run whatever they hold.
+    static var dependentFields: [String] { get }
     /// The most bytes of a document.
     static var byteLimit: Int { get }
     /// The path of a field that gets the organization's time zone if a document is saved without it; empty for none.
@@ -49,6 +52,7 @@ package protocol ConfigurationKind: APIModel {
 extension ConfigurationKind {
     package static var refusesDeletionInUse: Bool { false }
     package static var referringTexts: [ReferenceField] { [] }
+    package static var dependentFields: [String] { [] }
     package static var byteLimit: Int { Call.jsonLimit }
     package static var timeZonePath: [String] { [] }
     package static var encryptionFlag: EncryptionFlag? { nil }

@@ -22,30 +22,35 @@ extension ConfigurationStore {
         return (errors, (problems + mistakes).filter { !errors.contains($0) })
     }
 
-    /// Leaves out the problems of references that are forced, or that the live document has too.
+    /// Leaves out the problems that other documents can cause, if they are forced or the live document has them too.
     private func refusing(
         _ problems: [FieldProblem], of document: Kind, replacing live: Kind?, by user: Principal
     ) async throws -> [FieldProblem] {
         let own = try references(in: document)
-        guard problems.contains(where: { problem in own.contains { $0.isSubject(of: problem) } }) else {
-            return problems
-        }
+        guard problems.contains(where: { !Self.keys(of: $0, own).isEmpty }) else { return problems }
         if ChangeMode.allowsBrokenDocuments(by: user) {
             let impossible = try await services.impossibleReferences(among: own)
             return problems.filter { problem in
-                !own.contains { $0.isSubject(of: problem) } || impossible.contains { $0.isSubject(of: problem) }
+                Self.keys(of: problem, own).isEmpty || impossible.contains { $0.isSubject(of: problem) }
             }
         }
         guard let live else { return problems }
-        func keys(_ problem: FieldProblem, _ references: [Reference]) -> [String] {
-            references.filter { $0.isSubject(of: problem) }.map { "\($0.name) \(problem.detail)" }
-        }
         let liveReferences = try references(in: live)
-        let known = Set(try await live.problems(checkedWith: services).flatMap { keys($0, liveReferences) })
+        let known = Set(try await live.problems(checkedWith: services).flatMap { Self.keys(of: $0, liveReferences) })
         return problems.filter {
-            let found = keys($0, own)
-            return found.isEmpty || !known.isSuperset(of: found)
+            let keys = Self.keys(of: $0, own)
+            return keys.isEmpty || !known.isSuperset(of: keys)
         }
+    }
+
+    /// Identifies a problem across the versions of a document. Returns nothing unless another document can cause it.
+    private static func keys(of problem: FieldProblem, _ references: [Reference]) -> [String] {
+        let parts = problem.pointer.split(separator: "/")
+        let isDependent = Kind.dependentFields.contains { path in
+            path.split(separator: "/").elementsEqual(parts) { $0 == "*" || $0 == $1 }
+        }
+        let subjects = isDependent ? [problem.pointer] : references.filter { $0.isSubject(of: problem) }.map(\.name)
+        return subjects.map { "\($0) \(problem.detail)" }
     }
 
     private func references(in document: Kind) throws -> [Reference] {

@@ -12,6 +12,7 @@ package struct Journey: ConfigurationKind {
         path: "journeys", title: "Journeys", singular: "journey",
         description: "Count how many customers move on or drop out at each step.", read: .readJourneys,
         write: .editJourneys, isShared: false)
+    package static let dependentFields = ["nodes/*/flowOutcome"]
     package static let rules = [
         "name": FieldRule(.text(1...100)), "owner": FieldRule(.text(1...200), note: "The person to ask about it."),
         "division": FieldRule(.identifier, note: "Counts only this division's events. Without one, counts all."),

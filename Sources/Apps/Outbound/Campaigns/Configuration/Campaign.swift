@@ -63,6 +63,7 @@ package struct Campaign: ConfigurationKind {
         "campaigns", "Campaigns", "campaign", "Calls or messages to the contacts of a list.")
     package static let lossOnDeletion: String? =
         "Its progress was deleted with it, so it would begin with the first contact again."
+    package static let dependentFields = ["sort/*/column"]
     package static let rules = [
         "name": FieldRule(.text(1...200)), "list": FieldRule(.identifier, references: "contact-lists"),
         "queue": FieldRule(.identifier, note: "Its agents take the calls, or the replies.", references: "queues"),

@@ -81,6 +81,7 @@ package struct ActionMap: SitePart {
     static let limit = 100
     static let usualRunsPerHour = 1_000
     static let dimension = EngagementReports.actionMap
+    package static let dependentFields = ["action", "inputs", "inputs/*/input"]
     package static let rules = [
         "name": FieldRule(.text(1...100)), "site": siteRule, "enabled": FieldRule(standard: true),
         "priority": FieldRule(.integer(0...100), note: "The highest of the possible offers is shown.", standard: 50),
