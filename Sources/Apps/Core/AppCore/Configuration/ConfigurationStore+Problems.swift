@@ -37,9 +37,14 @@ extension ConfigurationStore {
         guard let live else { return problems }
         let liveReferences = try references(in: live)
         let known = Set(try await live.problems(checkedWith: services).flatMap { Self.keys(of: $0, liveReferences) })
-        return problems.filter {
-            let keys = Self.keys(of: $0, own)
+        // A kind may stop its checks at a parent of another division, which would let any edit pass.
+        let isEdited = try live.json() != document.json()
+        let parentKinds = services.referenceSources.filter(\.refusesDeletionInUse).map(\.kind.id)
+        let parents = own.filter { isEdited && parentKinds.contains($0.kind) }
+        return problems.filter { problem in
+            let keys = Self.keys(of: problem, own)
             return keys.isEmpty || !known.isSuperset(of: keys)
+                || problem.detail.contains("division") && parents.contains { $0.isSubject(of: problem) }
         }
     }
 
