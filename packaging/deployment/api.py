@@ -62,7 +62,7 @@ class Api:
             return None
         try:
             if not error:
-                return json.loads(body)
+                return json.loads(body or "{}")
         except ValueError:
             error = "The response is not JSON"
         raise Failure(f"{self._server}/api/v1{path} on {self._machine.name}: {error}.")
