@@ -76,9 +76,10 @@ async function readRecord(id: string, pages: number, signal: AbortSignal): Promi
     ifAllowed(api.get("/conversations/{id}/summaries", about)),
   ]);
   const isFromWeb = textFields(conversation.attributes).get("channel") === "web";
+  const query = { after: (written.items.at(-1)?.number ?? 1) - 1 };
   const [customer, channel, spoken, item, visitor] = await Promise.all([
     conversation.customerId ? ifAllowed(api.get("/conversations/{id}/customer", about)) : undefined,
-    accountChannel(conversation) ? ifAllowed(api.get("/conversations/{id}/channel", about)) : undefined,
+    accountChannel(conversation) ? ifAllowed(api.get("/conversations/{id}/channel", { ...about, query })) : undefined,
     isSpoken(conversation.mediaType) ? ifAllowed(readSpoken(id)) : undefined,
     conversation.mediaType === "workitem" ? api.get("/workitems/{id}", about) : undefined,
     isFromWeb ? ifAllowed(api.get("/conversations/{id}/visitor", about)) : undefined,

@@ -25,7 +25,9 @@ function useShared<T>(channel: ConversationChannel, key: string, load: () => Pro
 
 /** The headings and reviews of a conversation's sent mail. */
 export function useSentMail({ conversation: id, channel }: ChannelProps) {
-  return useShared(channel, `sent ${id}`, () => api.get("/conversations/{id}/mail", { path: { id } }));
+  return useShared(channel, `sent ${id}`, () =>
+    api.get("/conversations/{id}/mail", { path: { id }, query: { after: channel.after } }),
+  );
 }
 
 /** The number of the customer's newest mail. A third party's is answered only by choice. */

@@ -125,8 +125,10 @@ function Row({ entry: { conversation, preview }, names }: { entry: HistoryEntry;
 function Preview({ conversation, text }: { conversation: HistoryEntry["conversation"]; text: string }) {
   const { id, mediaType, messageCount } = conversation;
   const canBeWithdrawn = mediaType !== "email" && !!accountChannel(conversation);
+  const query = { after: Math.max((messageCount ?? 1) - 1, 0) };
   const channel = useLoad(
-    async (signal) => (canBeWithdrawn ? api.get("/conversations/{id}/channel", { path: { id }, signal }) : undefined),
+    async (signal) =>
+      canBeWithdrawn ? api.get("/conversations/{id}/channel", { path: { id }, query, signal }) : undefined,
     [id],
   );
   if (canBeWithdrawn && channel.loading) return null;

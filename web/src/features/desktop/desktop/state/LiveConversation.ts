@@ -36,6 +36,8 @@ export class LiveConversation {
   private readonly source: PushedDocument<Conversation>;
   /** Whether a hint about the channel came before the conversation, so that an overview may be out of date. */
   private isChannelDue = false;
+  /** The lowest message number whose facts a draft or an older page needs. */
+  private factsFrom = Infinity;
   private isReadingDeliveries = false;
   private namesLoadedFor = "";
   private guidanceLoadedFor = "";
@@ -158,11 +160,23 @@ export class LiveConversation {
     async () => {
       this.isChannelDue = !this.data.conversation;
       if (!accountChannel(this.data.conversation)) return;
-      const channel = await api.get("/conversations/{id}/channel", { path: this.path });
+      const first = this.firstWithFacts;
+      const query = { after: first < Infinity ? Math.max(first - 1, 0) : undefined };
+      const channel = await api.get("/conversations/{id}/channel", { path: this.path, query });
       this.update({ channel, channelError: undefined });
     },
     (channelError) => this.update({ channelError }),
   );
+
+  private get firstWithFacts(): number {
+    return Math.min(this.factsFrom, this.data.transcript?.messages[0]?.number ?? Infinity);
+  }
+
+  /** The channel has facts only of the messages that are shown. This extends it to an older one. */
+  async loadFactsFrom(number = Infinity): Promise<void> {
+    this.factsFrom = Math.min(this.factsFrom, Math.max(number, 1));
+    if ((this.data.channel?.after ?? 0) >= this.firstWithFacts) await this.reloadChannel();
+  }
 
   readonly reloadGuidance = reloader(
     () =>
@@ -288,7 +302,10 @@ export class LiveConversation {
   async loadOlder(): Promise<void> {
     const cursor = this.data.transcript?.olderCursor;
     if (!cursor) return;
-    const page = await api.get("/conversations/{id}/messages", { path: this.path, query: { cursor, limit: pageSize } });
+    const [page] = await Promise.all([
+      api.get("/conversations/{id}/messages", { path: this.path, query: { cursor, limit: pageSize } }),
+      this.loadFactsFrom((this.data.transcript?.messages[0]?.number ?? 1) - pageSize),
+    ]);
     if (this.data.transcript) this.update({ transcript: withOlder(this.data.transcript, cursor, page) });
   }
 
@@ -367,5 +384,6 @@ export class LiveConversation {
   private update(change: Partial<ConversationData>): void {
     this.data = { ...this.data, ...change };
     this.onChange();
+    if (change.transcript || change.channel) this.loadFactsFrom();
   }
 }

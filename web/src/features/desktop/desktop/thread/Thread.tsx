@@ -1,5 +1,5 @@
 import downIcon from "icons/arrow-down.svg";
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from "react";
 import { errorMessage, useAction } from "../../../../shared/api";
 import { ReadingContext } from "../../../../shared/channels";
 import { placeSummaries } from "../../../../shared/conversation";
@@ -36,6 +36,9 @@ export function Thread({ work }: { work: Work }) {
     return buildTimeline(data, outgoing, me, others);
   }, [data, outgoing, me, inWrapUp]);
   const older = useAction(async () => live?.loadOlder().catch(toastError));
+  const draft = desktop.drafts.of(id);
+  const answered = useSyncExternalStore(draft.subscribe, () => draft.get().options?.inReplyTo ?? undefined);
+  useEffect(() => void live?.loadFactsFrom(answered), [live, answered]);
 
   const scroller = useRef<HTMLDivElement>(null);
   const mail = useMailThread(work, scroller);

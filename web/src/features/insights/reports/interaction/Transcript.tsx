@@ -35,7 +35,10 @@ export function Transcript({ id, hasCalls, agentName, timeZone, onRedacted }: Tr
     keepPrevious: true,
   });
   // A conversation without a channel account responds with 404, and its messages are drawn plainly.
-  const channel = useLoad((signal) => api.get("/conversations/{id}/channel", { path: { id }, signal }), [id]);
+  const channel = useLoad(
+    (signal) => api.get("/conversations/{id}/channel", { path: { id }, query: { after: 0 }, signal }),
+    [id],
+  );
   const summaries = useLoad((signal) => api.get("/conversations/{id}/summaries", { path: { id }, signal }), [id]);
   if (hasStatus(messages.error, 403)) return <EmptyState icon={lockIcon} title={t("transcriptForbidden")} />;
   if (hasStatus(messages.error, 404, 410))

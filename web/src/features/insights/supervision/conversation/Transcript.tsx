@@ -28,9 +28,12 @@ export function Transcript({ conversation, names }: { conversation: Conversation
   );
   const spoken = usePolled(async () => (isSpoken(conversation.mediaType) ? readSpoken(id) : []), [id]);
   const notes = usePolled((signal) => api.get("/conversations/{id}/notes", { path: { id }, signal }), [id]);
+  const query = { after: Math.max((messageCount ?? 0) - messageLimit, 0) };
   const channel = usePolled(
     async (signal) =>
-      accountChannel(conversation) ? api.get("/conversations/{id}/channel", { path: { id }, signal }) : undefined,
+      accountChannel(conversation)
+        ? api.get("/conversations/{id}/channel", { path: { id }, query, signal })
+        : undefined,
     [messageCount],
     slowPollMs,
     { keepPrevious: true },
