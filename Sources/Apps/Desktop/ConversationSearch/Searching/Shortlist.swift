@@ -2,7 +2,7 @@ import Database
 import TermSearch
 
 /// The passages of an entry that a ``Snippet`` is made from: all of a short entry, and the best of a long one.
-package struct Shortlist: Decodable {
+struct Shortlist: Decodable {
     /// In bytes: a long passage is searched in steps, each with an overlap for phrases.
     private static let step = 500
     private static let overlap = 300
@@ -14,11 +14,6 @@ package struct Shortlist: Decodable {
     private let passages: [Passage]
     /// The share of the best passage's words before the first match. Nil for a short entry, and 0 without a match.
     private let position: Double?
-
-    package init(best passage: Passage, position: Double) {
-        passages = [passage]
-        self.position = position
-    }
 
     /// Returns an expression for a row of `search_conversations`. It ranks the passages as ``Snippet`` does.
     static func json(for query: TextQuery) -> SQL {
@@ -37,7 +32,7 @@ package struct Shortlist: Decodable {
             """
     }
 
-    package func snippet(for query: TextQuery) -> Snippet? {
+    func snippet(for query: TextQuery) -> Snippet? {
         guard let position else { return Snippet(of: passages, for: query) }
         let cut = passages.map { Passage(kind: $0.kind, text: Self.stretch(of: $0.text, near: position, for: query)) }
         return Snippet(of: cut, for: query)
