@@ -10,9 +10,9 @@ from pathlib import Path
 
 from dialer.workbook import write_workbook
 from figures import Figure, progress, setting
-from memory import PeakGrowth
 from support.centre import Centre
 from support.feed import sql
+from support.memory import PeakGrowth
 from support.outbound import Campaign, Outbound
 from support.providers.smpp import Smsc
 from support.stack import Stack

@@ -10,10 +10,10 @@ import subprocess
 import time
 
 from figures import Figure, progress, setting
-from memory import PeakGrowth
 from support.centre import Centre
 from support.feed import postgres_client
 from support.inbox import Inbox, raw_mail
+from support.memory import PeakGrowth
 from support.postfix import ENVIRONMENT, PACKAGE, Postfix
 from support.stack import Stack
 

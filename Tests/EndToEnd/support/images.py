@@ -20,10 +20,18 @@ def png(shade, size=8):
 
 def picture(ending, width=64, height=48):
     """Returns a picture of noise, which compresses badly, in the format of a file name's ending."""
+    if ending == "bmp":
+        return bmp(width, height)
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder, f"picture.{ending}")
         subprocess.run(["vips", "gaussnoise", file, str(width), str(height)], check=True, capture_output=True)
         return file.read_bytes()
+
+
+def bmp(width=64, height=48):
+    """Returns a red picture as Windows saves it. The width must be a multiple of four."""
+    pixels = b"\0\0\xff" * width * height
+    return b"BM" + struct.pack("<IIIIiiHH24x", 54 + len(pixels), 0, 54, 40, width, height, 1, 24) + pixels
 
 
 def jpeg_size(content):

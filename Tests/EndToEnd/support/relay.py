@@ -6,24 +6,26 @@ import socket
 import threading
 import time
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Self
 
 from support.ports import new_client_address, reserve_port
 
 
 class Relay:
-    """Forwards connections from `url` to a port on loopback, and records what the clients send in `sent`.
+    """Forwards connections from `url` to a port on loopback or a Unix socket, and records `sent` and `received`.
 
     `latency` adds this many seconds to each round trip.
     """
 
     def __init__(
-        self, target_port: int, source: str | None = None, bytes_per_second: int | None = None, latency: float = 0
+        self, target: int | Path, source: str | None = None, bytes_per_second: int | None = None, latency: float = 0
     ) -> None:
         self.port = reserve_port()
         self.url = f"http://127.0.0.1:{self.port}"
         self.sent = bytearray()
-        self._target = ("127.0.0.1", target_port)
+        self.received = bytearray()
+        self._target = target
         self._source = (source or new_client_address(), 0)
         self._rate = bytes_per_second
         self._delay = latency / 2
@@ -48,7 +50,7 @@ class Relay:
     def redirect(self, target_port: int) -> None:
         """Closes all connections, and forwards new ones to another port."""
         with self._lock:
-            self._target = ("127.0.0.1", target_port)
+            self._target = target_port
             for connection in self._connections:
                 _shut_down(connection)
 
@@ -65,13 +67,20 @@ class Relay:
                 client, _ = listener.accept()
                 threading.Thread(target=self._serve, args=(client,), daemon=True).start()
 
+    def _connect(self) -> socket.socket:
+        if isinstance(self._target, int):
+            return socket.create_connection(("127.0.0.1", self._target), None, self._source)
+        server = socket.socket(socket.AF_UNIX)
+        server.connect_ex(str(self._target))
+        return server
+
     def _serve(self, client: socket.socket) -> None:
-        with client, contextlib.suppress(OSError), socket.create_connection(self._target, None, self._source) as server:
+        with client, contextlib.suppress(OSError), self._connect() as server:
             with self._lock:
                 if self._is_cut:
                     return
                 self._connections.add(client)
-            responses = threading.Thread(target=self._copy, args=(server, client, bytearray()), daemon=True)
+            responses = threading.Thread(target=self._copy, args=(server, client, self.received), daemon=True)
             responses.start()
             self._copy(client, server, self.sent)
             responses.join()
@@ -80,7 +89,8 @@ class Relay:
 
     def _copy(self, source: socket.socket, sink: socket.socket, record: bytearray) -> None:
         with contextlib.suppress(OSError):
-            sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            if sink.family != socket.AF_UNIX:
+                sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             for data in _delayed(_read(source), self._delay) if self._delay else _read(source):
                 record += data
                 sink.sendall(data)

@@ -21,7 +21,7 @@ class Tripwire(Relay):
 
     def _serve(self, client: socket.socket) -> None:
         unanswered: list[str] = []
-        with client, contextlib.suppress(OSError), socket.create_connection(self._target) as node:
+        with client, contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", self._target)) as node:
             threading.Thread(target=self._respond, args=(node, client, unanswered), daemon=True).start()
             with client.makefile("rb") as reader:
                 while head := reader.readline():

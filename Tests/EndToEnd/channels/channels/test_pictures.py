@@ -59,7 +59,7 @@ def test_both_sides_of_a_chat_see_a_phones_photo_and_can_save_the_original(centr
     assert_accessible(desktop.page)
 
 
-@pytest.mark.parametrize("ending", ["heic", "avif", "tiff"])
+@pytest.mark.parametrize("ending", ["heic", "avif", "tiff", "bmp"])
 def test_a_mails_picture_has_a_jpeg_copy_for_those_who_may_read_it(centre, other_centre, ending):
     photo = picture(ending)
     with Mail(centre) as mail:
@@ -89,7 +89,8 @@ def test_a_damaged_picture_has_no_copy_and_stays_available(centre):
 
 
 @pytest.mark.parametrize(
-    ("kind", "ending"), [(Mail, "heic"), (WhatsApp, "webp"), (Telegram, "avif"), (Twilio, "heic"), (Line, "webp")]
+    ("kind", "ending"),
+    [(Mail, "heic"), (WhatsApp, "webp"), (Telegram, "avif"), (Twilio, "heic"), (Line, "webp"), (WhatsApp, "bmp")],
 )
 def test_a_customer_gets_a_jpeg_of_a_picture_that_the_channel_cannot_show(centre, kind, ending):
     photo = picture(ending)

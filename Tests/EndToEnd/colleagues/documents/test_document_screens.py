@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from support.app_language import PSEUDO, text_defects, translated
 from support.browser import PHONE, assert_accessible
 from support.documents import Workspace, choose_file, location_policy, open_document
+from support.images import picture
 from support.team import TeamChat, colleagues
 
 FITS = """[...document.querySelectorAll(".ui-page *")].map(each => each.getBoundingClientRect())
@@ -62,6 +63,20 @@ def test_a_document_shows_its_preview_or_says_that_it_has_none(centre, people):
     ]:
         page.goto(workspace.upload(name, "Maß;Gebühr".encode(encoding)).page)
         expect(page.get_by_text(shown)).to_be_visible()
+
+
+@pytest.mark.parametrize("ending", ["heic", "bmp"])
+def test_a_picture_that_browsers_cannot_show_has_a_preview_for_its_readers(centre, people, ending):
+    ann, bob = colleagues(centre, "Ann", "Bob")
+    photo = picture(ending, 320, 240)
+    document = Workspace(ann).upload(f"damage.{ending}", photo)
+
+    page = people.signed_in(ann, document.page)
+
+    expect(page.get_by_role("img", name=f"damage.{ending}")).to_have_js_property("naturalWidth", 320)
+    assert_accessible(page)
+    assert document.content(ann, 1) == photo
+    assert bob.api.request("GET", f"{document.path}/versions/1.2048.jpg").status_code == 404
 
 
 def test_a_dropped_folder_is_refused_and_the_files_beside_it_are_uploaded(centre, people, tmp_path):
