@@ -4,6 +4,9 @@ import TandemSDK
 
 /// Counts the agents who could take a conversation from a queue.
 package struct QueueStaffing: Sendable {
+    /// A visitor or caller waits for the result.
+    package static let timeLimit = Duration.seconds(3)
+
     private let activity: SharedActivity
     private let abilities: AgentAbilities
     private let services: Services
@@ -20,7 +23,7 @@ package struct QueueStaffing: Sendable {
     /// Skills do not count, because a queue can relax them during the wait.
     package func hasNobody(in queue: String, for mediaType: String) async -> Bool {
         await absences.value(for: [queue, mediaType], now: services.now) {
-            let count = try? await withTimeLimit(.seconds(1)) {
+            let count = try? await withTimeLimit(Self.timeLimit) {
                 try await agents(of: queue, for: [MediaType(rawValue: mediaType)], with: []).onQueue
             }
             return count == 0

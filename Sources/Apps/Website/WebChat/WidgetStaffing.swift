@@ -33,7 +33,9 @@ struct WidgetStaffing: Sendable {
     private func queue(of topic: WebTopic) async -> String? {
         guard let line = topic.serviceLine else { return topic.queue }
         return await lineQueues.value(for: line, now: services.now) {
-            try? await withTimeLimit(.seconds(1)) { try await services.activity.cluster.serviceLine(line).queue }
+            try? await withTimeLimit(QueueStaffing.timeLimit) {
+                try await services.activity.cluster.serviceLine(line).queue
+            }
         }
     }
 }
