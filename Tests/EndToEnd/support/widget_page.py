@@ -6,7 +6,7 @@ from pathlib import Path
 
 from playwright.sync_api import FilePayload, Locator, Page, expect
 
-NOBODY = "Nobody is available right now. Leave us a message, and we will reply here."
+NOBODY = "Nobody is available right now. You can still leave us a message."
 
 
 class WidgetPage:

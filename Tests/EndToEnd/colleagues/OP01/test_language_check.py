@@ -37,7 +37,7 @@ def test_OP01_check_13_staff_and_visitors_choose_their_language(centre, people, 
     widget.panel.get_by_role("textbox", name="Nachricht", exact=True).fill("مرحبًا")
     for name in ("Optionen", "Sprache", "العربية"):
         click(name)
-    expect(widget.status).to_have_text("لسنا متاحين الآن")
+    expect(widget.status).to_have_text("نحن هنا لمساعدتك")
     expect(widget.panel).to_have_css("direction", "rtl")
     page.reload()
     expect(widget.panel.get_by_role("textbox", name="الرسالة", exact=True)).to_have_value("مرحبًا")

@@ -15,7 +15,7 @@ from support.hours import ALWAYS, ORGANIZATION, clear_hours, close_for_a_holiday
 from support.providers.mail import Mail
 from support.providers.twilio import Twilio
 from support.waiting import until, until_equal
-from support.widget_page import NOBODY, WidgetPage
+from support.widget_page import WidgetPage
 
 stack = own_stack(test_clock=True)
 CLOSED = "We are closed at the moment."
@@ -72,9 +72,10 @@ def test_a_closed_widget_says_when_it_opens_and_then_takes_chats(stack, centre, 
     assert_accessible(widget.page)
 
     stack.advance(hours=48)
+    centre.busy_agent(centre.queue())
     widget.page.reload()
     expect(widget.composer).to_be_visible()
-    expect(widget.notice).to_have_text(NOBODY)
+    expect(widget.notice).to_be_empty()
 
 
 def test_a_widget_with_its_own_hours_or_none_ignores_the_organization(centre):

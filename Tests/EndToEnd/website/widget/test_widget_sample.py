@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from support.browser import assert_accessible
 from support.fixtures import own_stack
-from support.widget_page import NOBODY, WidgetPage
+from support.widget_page import WidgetPage
 
 stack = own_stack(test_clock=True, sample=True)
 
@@ -66,9 +66,10 @@ def test_outside_opening_hours_chat_is_hidden_and_messaging_takes_messages(centr
     expect(chat.composer).to_be_hidden()
 
     stack.advance(hours=25)
+    centre.busy_agent(queue)
     chat.page.reload()
     expect(chat.open().composer).to_be_visible()
-    expect(chat.notice).to_have_text(NOBODY)
+    expect(chat.notice).to_be_empty()
 
 
 def test_the_samples_advice_queue_asks_while_the_visitor_waits_and_after_the_agent(stack, centre, people):

@@ -17,17 +17,17 @@ def leave(stack, centre, page, conversation):
     until(lambda: stack.advance(seconds=20) or len(centre.transcript(conversation)) > 1, "the disconnect timeout")
 
 
-def test_a_message_for_nobody_outlasts_the_visit_and_gets_its_reply(stack, centre, people, tmp_path):
+def test_a_message_for_nobody_outlasts_the_visit_and_gets_its_reply(stack, centre, people):
     queue = centre.queue()
     widget = WidgetPage(people.visitor(centre.deployment(queue, disconnectSeconds=60))).open()
     site = widget.page.url
-    assert (widget.status.inner_text(), widget.notice.inner_text()) == ("We are away right now", NOBODY)
+    expect(widget.status).to_have_text("We are away right now")
+    expect(widget.notice).to_have_text(NOBODY)
 
     widget.send("Hello, is anyone there?")
     expect(widget.status).to_have_text("We will reply here as soon as we can")
     expect(widget.notice).to_have_text(NOBODY)
     assert_accessible(widget.page)
-    widget.page.screenshot(path=tmp_path / "unstaffed.png")
     [chat] = centre.conversations(queue, 1)
     leave(stack, centre, widget.page, chat)
     stack.advance(hours=30)

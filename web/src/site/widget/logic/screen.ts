@@ -45,8 +45,7 @@ function waitText(seconds: number): string {
 /** Whether nobody is on queue for the visitor's conversation, or for the one that they are about to start. */
 function isUnstaffed({ settings, status, hasOffer, topic }: Situation): boolean {
   if (status.state !== "new") return !!status.unstaffed;
-  const topics = settings.topics.filter(({ id }) => !topic || id === topic);
-  return !hasOffer && topics.length > 0 && topics.every(({ unstaffed }) => unstaffed);
+  return !hasOffer && settings.topics.every((each) => each.unstaffed || (topic && each.id !== topic));
 }
 
 function statusLines(settings: Settings, status: Status, isAway: boolean): string[] {
@@ -120,7 +119,7 @@ export function screen(situation: Situation): Screen {
   else if (situation.isSignInRefused)
     notice = t("We could not confirm your sign-in, so your earlier messages are hidden. Sign in again to see them.");
   else if (hasExpired) notice = t("Your earlier conversation has expired. You can start a new one.");
-  else if (isAway) notice = t("Nobody is available right now. Leave us a message, and we will reply here.");
+  else if (isAway) notice = `${t("Nobody is available right now.")}\n${t("You can still leave us a message.")}`;
 
   const delay = situation.isBusy ? t("Very busy") : t("Temporarily unavailable");
   const lines = outage && status.state === "new" ? [delay] : statusLines(settings, status, isAway);
