@@ -48,14 +48,20 @@ public struct CustomerWriter: Sendable {
         _ before: CustomerView, to profile: CustomerProfile, identifiers: [CustomerIdentifier]
     ) async throws -> CustomerReply {
         let removed = before.identifiers.filter { !([$0] + $0.otherSpellings).contains(where: identifiers.contains) }
-        if !removed.isEmpty, let group = try await CustomerGroup(of: id, system) {
-            for sharer in try await HoldCoverage(system).sharers(of: group, through: removed)
-            where !sharer.isDifferent && (sharer.group.legalHold == nil) != (group.legalHold == nil) {
-                throw Refusal.carriesHold(sharer.identifier)
-            }
+        do { try await requireNoHold(through: removed) } catch let error as UnreadableEntity {
+            // Without any hold it does not matter who else has an unreadable identifier.
+            guard try await LegalHolds.placed(system).isEmpty else { throw error }
         }
         return try await write(adding: identifiers.filter { !before.identifiers.contains($0) }) {
             try await system.customer(id).update(profile, identifiers: identifiers, ifRevision: before.revision)
+        }
+    }
+
+    private func requireNoHold(through removed: [CustomerIdentifier]) async throws {
+        guard !removed.isEmpty, let group = try await CustomerGroup(of: id, system) else { return }
+        for sharer in try await HoldCoverage(system).sharers(of: group, through: removed)
+        where !sharer.isDifferent && (sharer.group.legalHold == nil) != (group.legalHold == nil) {
+            throw Refusal.carriesHold(sharer.identifier)
         }
     }
 
