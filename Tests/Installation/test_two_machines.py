@@ -87,7 +87,7 @@ def test_the_changes_are_named_and_nothing_changes_without_a_yes(reader, servers
 
 def test_both_machines_get_every_shard_and_a_backup_while_the_rollback_is_kept(centre, reader, servers):
     output = reader.type(f"{UPGRADE} --yes --keep-rollback --private-trunks tunnel")
-    assert "- carrier\n" in output and "- tunnel\n" not in output
+    assert "without TLS and SRTP.\n    - carrier\n  Give them" in output
     assert "encrypted with acme/machines/n1/backup.key" in output
     assert [each.get("isPrivate") for each in json.loads(centre.request("/trunks"))["items"]] == [None, True]
     assert floor(reader) == NEW_FLOOR - 1

@@ -76,9 +76,12 @@ class Nodes:
         """Returns the command that starts one of Tandem's programs."""
         return [program(name)]
 
+    def node_command(self, node: str) -> list[str | Path]:
+        return self.launcher("tandem-node")
+
     def start(self, *names: str) -> None:
         for name in names:
-            command = [*self.launcher("tandem-node"), "--config", f"{name}.yaml", *self._options]
+            command = [*self.node_command(name), "--config", f"{name}.yaml", *self._options]
             if self.records_redactions:
                 command += ["--backups", self.backups(name)]
             self._children[name] = Child(command, self.directory / f"{name}.log", self.directory)

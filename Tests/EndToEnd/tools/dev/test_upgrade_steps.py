@@ -35,6 +35,11 @@ def test_the_settings_of_a_release_are_read_and_its_trunk_is_declared_private(lo
         assert admin.get("/trunks/carrier") == before | {"isPrivate": True}
         assert "carrier" not in changes()[0].affected
 
+        api.post("/cluster/version-floor", {"floor": 4})
+        assert api.get("/cluster/version-floor")["floor"] == 4
+        with pytest.raises(load("system").Failure, match="version-floor on n1"):
+            api.post("/cluster/version-floor", {"floor": 5})
+
 
 def test_two_nodes_get_a_copy_of_every_shard(load):
     with Nodes(2, 4) as nodes:
