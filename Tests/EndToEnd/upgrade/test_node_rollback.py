@@ -52,6 +52,6 @@ def test_a_flow_links_a_customer_and_a_claim_stays_unverified(centre, is_proved)
     identify = step("who", "identify", phone=zoe.phone, verified=is_proved, failure="end")
     flow = publish_flow(centre, identify, step("end", "end"))
 
-    linked = Chatter(centre, flow, centre.queue()).ended()
+    linked = Chatter(centre, flow, centre.queue()).ended("completed")
 
     assert (linked.get("customerId"), linked.get("customerUnverified", False)) == (zoe.id, not is_proved)

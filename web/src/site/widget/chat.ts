@@ -334,7 +334,7 @@ export class Chat {
 
   private async createSession(): Promise<Session> {
     const visit = this.offer ?? window.TandemTracking?.visitToken();
-    const details = { ...this.visitor, attributes: this.attributes, visit, leavesMessage: true };
+    const details = { ...this.visitor, attributes: this.attributes, visit };
     const { generation } = this;
     const { token, id } = await this.signIn.renewing(() =>
       requestSession(this.api, this.deploymentPath, { ...details, identity: this.signIn.identity }),

@@ -1,4 +1,4 @@
-import type { Api } from "./api";
+import type { Api, ApiError } from "./api";
 import { maxPageLength } from "./logic/limits";
 import type { NewSession } from "./protocol";
 
@@ -7,5 +7,11 @@ export function requestSession(api: Api, deploymentPath: string, details: object
   // The query and the fragment are left out because they often hold secrets.
   const page = (location.origin + location.pathname).slice(0, maxPageLength);
   const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
-  return api.call<NewSession>(`${deploymentPath}/sessions`, { method: "POST", json: { ...details, page, timeZone } });
+  const create = (leavesMessage?: true) =>
+    api.call<NewSession>(`${deploymentPath}/sessions`, {
+      method: "POST",
+      json: { ...details, page, timeZone, leavesMessage },
+    });
+  // During a rolling upgrade, an instance of the previous release refuses that field.
+  return create(true).catch((error: ApiError) => (error.status === 422 ? create() : Promise.reject(error)));
 }
