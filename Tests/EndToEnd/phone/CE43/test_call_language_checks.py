@@ -54,6 +54,7 @@ def test_CE43_check_19_prompts_announcements_and_recognition_use_the_chosen_lang
     announcement = [
         "Dieses Gespräch kann aufgezeichnet werden.",
         "Alle Plätze sind belegt.",
+        "Gerade ist niemand erreichbar.",
         NEXT_IN_QUEUE,
         CALLBACK_OFFER,
     ]
