@@ -1,0 +1,60 @@
+"""Files within the allowed sizes that are made to fill a parser's memory leave an instance small."""
+
+import base64
+import smtplib
+
+import pytest
+
+from support.api import refused
+from support.documents import BYTES
+from support.fixtures import own_stack
+from support.heavy_files import calendar, raw_workbook
+from support.memory import PeakGrowth
+from support.providers.mail import Mail
+from support.waiting import TIMEOUT_SECONDS
+
+stack = own_stack()
+
+# A workbook is read within the process, and the other files in a child.
+WORKBOOK_MEGABYTES, OTHER_MEGABYTES = 250, 100
+NUMBERS = b"<row><c><v>1</v></c></row>" * 2
+WORKBOOKS = {
+    "one long text in every cell": lambda: raw_workbook(
+        (b"<row>" + b'<c t="s"><v>0</v></c>' * 16 + b"</row>") * 120, strings=b"<si><t>%b</t></si>" % (b"x" * 60_000)
+    ),
+    "styles": lambda: raw_workbook(NUMBERS, styles=b"<xf/>" * 500_000),
+    "merged cells": lambda: raw_workbook(NUMBERS, b'<mergeCell ref="A1:A2"/>' * 320_000),
+}
+
+
+@pytest.fixture(autouse=True)
+def _stays_small(stack, request):
+    growth = PeakGrowth(stack.process("apps").pid)
+    yield
+    assert growth.megabytes() < (WORKBOOK_MEGABYTES if "workbook" in request.node.name else OTHER_MEGABYTES)
+
+
+def test_a_calendar_that_needs_too_much_memory_is_refused(centre):
+    content = calendar("DTSTART:20300101", *["CATEGORIES:" + "a," * 400] * 2_500)
+
+    response = centre.admin.request("POST", "/holiday-previews", content=content, headers=BYTES)
+
+    assert "256 MB of memory" in refused(response, 422, "unreadable-calendar")["detail"]
+
+
+@pytest.mark.parametrize("kind", WORKBOOKS)
+def test_a_workbook_is_read_within_its_budgets(centre, kind):
+    response = centre.admin.request("POST", "/table-conversions", content=WORKBOOKS[kind](), headers=BYTES)
+
+    assert response.status_code == 200, response.text[:500]
+
+
+def test_a_mail_of_millions_of_lines_reaches_its_queue(stack, centre):
+    lines = base64.b64encode(b"\x89PNG\r\n\x1a\n\0") + b"\r\n" * 3_000_000
+    with Mail(centre) as mail:
+        mail.connect(centre.queue())
+        header = f"From: {mail.new_customer()}\r\nContent-Type: image/png\r\nContent-Transfer-Encoding: base64\r\n\r\n"
+        with smtplib.SMTP("127.0.0.1", stack.smtp_port, "customer.example", TIMEOUT_SECONDS) as smtp:
+            smtp.sendmail("maya@customer.example", [mail.address], header.encode() + lines)
+
+        centre.conversations(centre.queue(), 1)
