@@ -109,7 +109,10 @@ def test_a_restored_cluster_has_the_periods_and_masking_that_were_tightened_sinc
             assert old.admin.post("/app-configuration/apply", {"entries": [entry]})["applied"]
         run_backup(old, tmp_path, "keys", "keys")
 
-    with Stack() as new:
+    new = Stack()
+    # A restore leaves an existing organization as it is.
+    new.time_zone = None
+    with new:
         restore(new, tmp_path)
 
         assert new.admin.get("/organization").items() >= newest.items()
