@@ -74,7 +74,7 @@ struct PaymentQuote: APIModel, Equatable {
 
 /// The payment that one press of a button has started.
 package struct ScriptPayment: APIModel {
-    /// The ids of its payments start with this.
+    /// The key of the secure flow's run, by which its payments are found.
     package let key: String
     package let agent: String
     var hasStarted = false

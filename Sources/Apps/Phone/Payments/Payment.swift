@@ -34,7 +34,15 @@ package struct Payment: APIModel {
 
     /// Returns the id of a flow step's payment. It keeps ``chargeKey`` within the 30 characters that Checkout.com
     /// allows for American Express.
-    static func id(forKey key: String) -> String { String(digest(of: [key]).prefix(24)) }
+    /// - Parameter key: the run's key, a hyphen and the step's number.
+    static func id(forKey key: String) -> String {
+        idPrefix(ofRun: String(key[..<(key.lastIndex(of: "-") ?? key.endIndex)])) + digest(of: [key]).prefix(10)
+    }
+
+    private static func idPrefix(ofRun key: String) -> String { String(digest(of: [key]).prefix(14)) }
+
+    /// Whether the run with this key has taken it. An earlier release stored the step's whole key as the id.
+    package func belongs(toRun key: String) -> Bool { id.hasPrefix(Self.idPrefix(ofRun: key)) || id.hasPrefix(key) }
 
     /// Returns the payment as it is while this card is charged.
     func charging(_ entry: CardEntry) -> Payment {

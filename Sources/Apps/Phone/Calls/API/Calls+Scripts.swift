@@ -50,7 +50,7 @@ extension Calls: ScriptPayments {
             // The phone system does not respond, so the flow may still run.
             return nil
         }
-        let own = try await PaymentStore(services).payments(of: conversation).filter { $0.id.hasPrefix(payment.key) }
+        let own = try await PaymentStore(services).payments(of: conversation).filter { $0.belongs(toRun: payment.key) }
         guard !own.contains(where: { $0.state == .charging }) else { return nil }
         guard let last = own.last(where: { $0.state == .unknown }) ?? own.last(where: { $0.state == .paid }) ?? own.last
         else { return PaymentOutcome(result: Payment.State.abandoned.rawValue) }
