@@ -7,6 +7,8 @@ extension CentreState {
         switch command {
         case .put(let what, let expected): put(what, expected: expected, by: nil, in: context)
         case .attributedPut(let what, let expected, let author): put(what, expected: expected, by: author, in: context)
+        case .restore(.organization(let saved), let author) where completed(by: saved) != organization.document:
+            put(.organization(completed(by: saved)), expected: nil, by: author, isRestored: true, in: context)
         case .restore(let what, let author): put(what, expected: 0, by: author, isRestored: true, in: context)
         case .batch(let changes, let author): batch(changes, by: author, in: context)
         case .changes(let since): Decision(changes(since: since))

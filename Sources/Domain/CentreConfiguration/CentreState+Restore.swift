@@ -13,6 +13,21 @@ extension CentreState {
         }
     }
 
+    /// Returns the organization's settings, with those of a backup where it has none. A new installation's first run
+    /// stores a country and a time zone, which must not cost the backup its retention periods.
+    func completed(by saved: OrganizationSettings) -> OrganizationSettings {
+        var settings = organization.document
+        settings.country = settings.country ?? saved.country
+        settings.timeZone = settings.timeZone ?? saved.timeZone
+        settings.cardNumbers = settings.cardNumbers ?? saved.cardNumbers
+        // Each of the two periods limits the other, so they come as a pair.
+        if settings.conversationDays == nil, settings.journeyDays == nil {
+            settings.conversationDays = saved.conversationDays
+            settings.journeyDays = saved.journeyDays
+        }
+        return settings
+    }
+
     /// Whether other spellings are the same number depends on the organization's country, which can arrive later.
     private func lines(spellingAnAddressLike line: ServiceLine) -> [CentreReply.Reference] {
         serviceLines.filter { _, other in

@@ -97,7 +97,8 @@ def test_reports_and_alerts_go_to_no_one_who_was_removed_or_has_stopped_them(sta
 def test_a_restored_cluster_has_the_periods_and_masking_that_were_tightened_since_its_backup(tmp_path, way):
     newest = {"conversationDays": 3000, "journeyDays": 4000, "cardNumbers": "keep" if way == "page" else "mask"}
     with Stack() as old:
-        old.admin.put("/organization", {"conversationDays": 30, "journeyDays": 60, "cardNumbers": "keep"})
+        earlier = {"conversationDays": 30, "journeyDays": 60, "cardNumbers": "keep"}
+        old.admin.put("/organization", earlier | {"country": "DE"})
         back_up(old, tmp_path)
         if way == "page":
             old.admin.put("/retention/journeys", {"days": 4000})
@@ -109,10 +110,8 @@ def test_a_restored_cluster_has_the_periods_and_masking_that_were_tightened_sinc
             assert old.admin.post("/app-configuration/apply", {"entries": [entry]})["applied"]
         run_backup(old, tmp_path, "keys", "keys")
 
-    new = Stack()
-    # A restore leaves an existing organization as it is.
-    new.time_zone = None
-    with new:
+    with Stack() as new:
+        new.admin.put("/organization", {"timeZone": "Asia/Tokyo"})
         restore(new, tmp_path)
 
-        assert new.admin.get("/organization").items() >= newest.items()
+        assert new.admin.get("/organization") == newest | {"country": "DE", "timeZone": "Asia/Tokyo"}

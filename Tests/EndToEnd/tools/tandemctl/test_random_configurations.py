@@ -123,7 +123,7 @@ def test_a_random_configuration_is_restored_exported_and_applied(seed, tmp_path)
     (tmp_path / "secrets.yaml").write_text(json.dumps(secrets))
 
     target = Stack()
-    # A restore keeps an organization that exists.
+    # A restore keeps the time zone that the organization has.
     target.time_zone = None
     with target:
         ctl = Tandemctl(tmp_path, target.url, target.token("admin"))
