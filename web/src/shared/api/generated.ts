@@ -47,6 +47,7 @@ export type ActionMap = {
   offersPerVisit?: number | null;
   priority?: number | null;
   queue?: string | null;
+  routeByClaim?: boolean | null;
   routes?: OfferRoute[] | null;
   site: string;
   skills?: string[] | null;
@@ -96,6 +97,7 @@ export type ActionMapInput = {
   offersPerVisit?: number | null;
   priority?: number | null;
   queue?: string | null;
+  routeByClaim?: boolean | null;
   routes?: OfferRoute[] | null;
   site: string;
   skills?: string[] | null;
@@ -450,6 +452,7 @@ export type ApplyReport = { applied: boolean; atomic: boolean; items: ApplyResul
 export type ApplyRequest = {
   dryRun?: boolean | null;
   entries: ApplyEntry[];
+  force?: boolean | null;
   includeDocuments?: boolean | null;
   replace?: boolean | null;
 };
@@ -1922,6 +1925,7 @@ export type ChannelRouting = {
   lastAgent?: boolean | null;
   priority?: number | null;
   queue: string;
+  repeatResponseHours?: number | null;
   serviceLine?: string | null;
   skills?: RouteSkill[] | null;
   translations?: Record<string, Record<string, string>> | null;
@@ -2456,6 +2460,7 @@ export type ConversationChange = {
 export type ConversationChannel = {
   account: ChannelSummary;
   address: string;
+  after: number;
   consentReviews: ConsentReview[];
   context: MessageContext[];
   missingFiles: MissingFile[];
@@ -2477,6 +2482,8 @@ export type ConversationConsentDecision = {
 };
 
 export type ConversationConsents = { addresses: string[]; purposes: OfferedConsentPurpose[]; records: ConsentRecord[] };
+
+export type ConversationHold = { active: boolean; cause?: "customer" | "sharedIdentifier" | "address" | "source" | null };
 
 export type ConversationInput = {
   agent?: string | null;
@@ -3667,7 +3674,7 @@ export type FlowEvent = {
 };
 
 export type FlowFinding = {
-  code: "yaml" | "schema" | "expression" | "unknownVariable" | "unsetVariable" | "unknownStep" | "missingPath" | "unreachable" | "loop" | "slowLoop" | "recursion" | "unknownReference" | "unpublished" | "division" | "contract" | "unstaffedSkill" | "sensitive" | "testFailed" | "testSkipped" | "unknownAgent" | "ineffective" | "unconfirmed" | "type" | "doubtfulType";
+  code: "yaml" | "schema" | "expression" | "unknownVariable" | "unsetVariable" | "unknownStep" | "missingPath" | "unreachable" | "loop" | "slowLoop" | "recursion" | "unknownReference" | "unpublished" | "division" | "contract" | "unstaffedSkill" | "sensitive" | "testFailed" | "testSkipped" | "unknownAgent" | "ineffective" | "type" | "doubtfulType";
   column?: number | null;
   detail: string;
   line?: number | null;
@@ -4307,6 +4314,14 @@ export type HistoryRestoreRequest = {
   id?: string | null;
   secrets?: Record<string, string> | null;
   state?: "before" | "after" | null;
+};
+
+export type HoldSharer = {
+  customer?: string | null;
+  hasHold: boolean;
+  identifier: string;
+  isDifferent: boolean;
+  reason?: string | null;
 };
 
 export type HolidayPreview = { holidays: ImportedHoliday[]; pastEvents: number; skipped: SkippedCalendarEvent[] };
@@ -5090,6 +5105,7 @@ export type LegalHold = {
   placedAt?: string | null;
   placedBy?: string | null;
   reason?: string | null;
+  sharers?: HoldSharer[] | null;
 };
 
 export type LegalHoldInput = { reason: string };
@@ -9947,6 +9963,7 @@ export type VisitorDetails = {
   email?: string | null;
   identity?: string | null;
   language?: string | null;
+  leavesMessage?: boolean | null;
   name?: string | null;
   page?: string | null;
   timeZone?: string | null;
@@ -10489,12 +10506,13 @@ export type WidgetStatus = {
   rating?: "wanted" | "given" | null;
   state: "new" | "selfService" | "waiting" | "connected" | "held" | "ended";
   token: string;
+  unstaffed?: boolean | null;
   waitSeconds?: number | null;
 };
 
 export type WidgetTexts = { texts: Record<string, string> };
 
-export type WidgetTopic = { id: string; label: string };
+export type WidgetTopic = { id: string; label: string; unstaffed?: boolean | null };
 
 export type WorkItem = {
   assignee?: string | null;
@@ -11561,7 +11579,10 @@ export type Routes = {
     "/conversations/{id}": { request: { path: { id: string } }; response: Conversation };
     "/conversations/{id}/calls": { request: { path: { id: string } }; response: ConversationCalls };
     "/conversations/{id}/campaign": { request: { path: { id: string } }; response: ConversationCampaign };
-    "/conversations/{id}/channel": { request: { path: { id: string } }; response: ConversationChannel };
+    "/conversations/{id}/channel": {
+      request: { path: { id: string }; query?: { after?: number } };
+      response: ConversationChannel;
+    };
     "/conversations/{id}/cobrowse": { request: { path: { id: string } }; response: CoBrowseOverview };
     "/conversations/{id}/consent-records": { request: { path: { id: string } }; response: ConversationConsents };
     "/conversations/{id}/customer": {
@@ -11606,7 +11627,11 @@ export type Routes = {
     };
     "/conversations/{id}/journey-details": { request: { path: { id: string } }; response: JourneyDetailList };
     "/conversations/{id}/labels": { request: { path: { id: string } }; response: ConversationLabelList };
-    "/conversations/{id}/mail": { request: { path: { id: string } }; response: ConversationMail };
+    "/conversations/{id}/legal-hold": { request: { path: { id: string } }; response: ConversationHold };
+    "/conversations/{id}/mail": {
+      request: { path: { id: string }; query?: { after?: number } };
+      response: ConversationMail;
+    };
     "/conversations/{id}/mail-defaults": {
       request: { path: { id: string }; query?: { inReplyTo?: number } };
       response: MailDefaults;
@@ -13845,6 +13870,10 @@ export type Routes = {
       request: { path: { id: string }; body: CustomerLanguageInput };
       response: CustomerLanguage;
     };
+    "/customers/{id}/different-from/{other}": {
+      request: { path: { id: string; other: string }; body?: EmptyInput };
+      response: undefined;
+    };
     "/customers/{id}/legal-hold": { request: { path: { id: string }; body: LegalHoldInput }; response: LegalHold };
     "/dashboards/{id}": { request: { path: { id: string }; body: Dashboard }; response: DashboardEntry };
     "/data-actions/{id}": { request: { path: { id: string }; body: DataActionInput }; response: DataAction };
@@ -14195,6 +14224,7 @@ export type Routes = {
       };
       response: Erasure;
     };
+    "/customers/{id}/different-from/{other}": { request: { path: { id: string; other: string } }; response: undefined };
     "/customers/{id}/legal-hold": { request: { path: { id: string } }; response: undefined };
     "/customers/{id}/notes/{noteId}": { request: { path: { id: string; noteId: string } }; response: undefined };
     "/dashboards/{id}": { request: { path: { id: string } }; response: undefined };
