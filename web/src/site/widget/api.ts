@@ -97,9 +97,9 @@ export class Api {
     timeoutMs: number,
     read: (response: Response) => Promise<Result>,
   ): Promise<Result> {
-    const headers = new Headers({ "Accept-Language": acceptedLanguages(wording.chosen) });
-    if (token) headers.set("Authorization", `Bearer ${token}`);
-    if (json || file) headers.set("Content-Type", json ? "application/json" : "application/octet-stream");
+    const headers: Record<string, string> = { "Accept-Language": acceptedLanguages(wording.chosen) };
+    if (token) headers.Authorization = `Bearer ${token}`;
+    if (json || file) headers["Content-Type"] = json ? "application/json" : "application/octet-stream";
     const timeout = new AbortController();
     const timer = setTimeout(() => timeout.abort(), timeoutMs);
     try {

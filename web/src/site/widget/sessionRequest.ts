@@ -13,5 +13,8 @@ export function requestSession(api: Api, deploymentPath: string, details: object
       json: { ...details, page, timeZone, leavesMessage },
     });
   // During a rolling upgrade, an instance of the previous release refuses that field.
-  return create(true).catch((error: ApiError) => (error.status === 422 ? create() : Promise.reject(error)));
+  return create(true).catch((error: ApiError) => {
+    if (error.status !== 422) throw error;
+    return create();
+  });
 }
