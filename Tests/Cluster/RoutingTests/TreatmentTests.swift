@@ -84,8 +84,8 @@ import Testing
         #expect(try text("Dear {{name|customer}}", known: false) == "Dear customer")
         #expect(try text("{{attributes.tier}}{{attributes.none}}{{segment}}!") == "1gold!")
         facts.profile.name = "<b>A&B</b>\r\nBcc: all"
-        #expect(try text("{{name}}") == "<b>A&B</b>  Bcc: all")
-        #expect(try text("<i>{{name}}</i>", .html) == "<i>&lt;b&gt;A&amp;B&lt;/b&gt;  Bcc: all</i>")
+        #expect(try text("{{name}}") == "<b>A&B</b> Bcc: all")
+        #expect(try text("<i>{{name}}</i>", .html) == "<i>&lt;b&gt;A&amp;B&lt;/b&gt; Bcc: all</i>")
         // What is put in is not read again.
         facts.profile.name = "{{segment}}"
         #expect(try text("{{name}}") == "{{segment}}")
