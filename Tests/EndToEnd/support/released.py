@@ -139,6 +139,8 @@ class ReleaseStack(FixedPortStack):
     Its clock starts at the release's last moment, plus `days_later`.
     """
 
+    time_zone = None
+
     def __init__(self, release: Path, restored: bool = False, days_later: int = 0) -> None:
         self.release = release
         self.state = json.loads((release / "state.json").read_text())
