@@ -64,6 +64,8 @@ extension CustomerRoutes {
         let types = request.query["types"].map { Set($0.split(separator: ",").map(String.init)) }
         let conversation = request.query["conversation"]
         var cursor = try request.archiveCursor()
+        // An anonymous conversation has none.
+        guard let customer = members.first?.id else { return ([], nil) }
         try await services.accesses.note(.journey, of: members.map(\.id), by: request, services)
         let centre = try await services.rules()
         let isFiltered = types != nil || conversation != nil
@@ -71,7 +73,7 @@ extension CustomerRoutes {
             members, after: cursor, count: isFiltered ? 200 : min(limit, 200), services.system)
         var items: [JourneyEvent] = []
         var seen = 0
-        var expiry = JourneyExpiry(of: members[0].id, centre, at: began, services.system)
+        var expiry = JourneyExpiry(of: customer, centre, at: began, services.system)
         var filter = JourneyFilter(of: members, access, handling: handling)
         while items.count < limit, seen < searched {
             guard let next = try await events.next(), from.map({ next.event.time >= $0 }) ?? true else {
