@@ -13,7 +13,7 @@ from support.feed import postgres_client
 from support.identity_provider import IdentityProvider
 from support.instance import Instance
 from support.listening import Listening
-from support.ports import reserve_fixed_port, reserve_port
+from support.ports import FIXED_PORT_SECONDS, reserve_fixed_port, reserve_port
 from support.providers.mastodon import Mastodon
 from support.providers.smpp import Smsc
 from support.recordings import recordings
@@ -24,6 +24,8 @@ from support.social_network import Post
 from support.telephony.tones import Tone
 from support.users import User
 from support.waiting import until, until_equal
+
+pytestmark = pytest.mark.timeout(FIXED_PORT_SECONDS + 600)
 
 
 @pytest.fixture(params=["5f47f1c", "f35ec9e"])

@@ -16,6 +16,7 @@ from support.feed import refusing, sql, stalled, wait_for_consumers
 from support.flow_runs import CONCEALED, PLEASE_REPEAT, publish_flow, step
 from support.late_input import LateMessage
 from support.outbound import Outbound
+from support.ports import FIXED_PORT_SECONDS
 from support.providers.open_messaging import OpenMessaging
 from support.providers.smpp import Smsc
 from support.providers.whatsapp import WhatsApp
@@ -24,6 +25,8 @@ from support.released_work import assert_the_mail_is_answered
 from support.report_api import report, wait_for_roll_ups
 from support.retention import count, kinds, preview, run_job
 from support.waiting import until, until_equal
+
+pytestmark = pytest.mark.timeout(FIXED_PORT_SECONDS + 600)
 
 RELEASE = RELEASES / "5f47f1c"
 STATE = json.loads((RELEASE / "state.json").read_text())

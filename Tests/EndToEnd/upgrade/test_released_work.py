@@ -7,6 +7,7 @@ import pytest
 from support.api import Api, refused
 from support.centre import Centre
 from support.flow_authors import mistakes_of_type
+from support.ports import FIXED_PORT_SECONDS
 from support.released import RELEASES, ReleaseStack, absent_providers
 from support.released_work import assert_the_mail_is_answered, on_queue
 from support.second_factors import STEP, App, after_password
@@ -14,7 +15,11 @@ from support.users import User
 from support.visitor import message
 from support.waiting import until, until_equal
 
-pytestmark = [pytest.mark.usefixtures("fixed_ports"), pytest.mark.parametrize("release", ["5f47f1c", "f35ec9e"])]
+pytestmark = [
+    pytest.mark.timeout(FIXED_PORT_SECONDS + 600),
+    pytest.mark.usefixtures("fixed_ports"),
+    pytest.mark.parametrize("release", ["5f47f1c", "f35ec9e"]),
+]
 
 
 @contextlib.contextmanager
