@@ -13,7 +13,7 @@ import pytest
 from hosts.commands import run
 from hosts.machine import Machine
 from hosts.network import HOSTS, SERVERS, private_network
-from releases import RELEASE, unpack
+from releases import package_of
 from support.browser import DESKTOP, chromium
 from support.processes import PROGRAMS, ROOT
 from support.waiting import TIMEOUT_SECONDS
@@ -32,14 +32,7 @@ def dist(tmp_path_factory):
 @pytest.fixture(scope="session")
 def old_package():
     """The Debian package of the previous release, which is built once, or that in TANDEM_OLD_DIST."""
-    folder = Path(os.environ.get("TANDEM_OLD_DIST", ROOT / f".build-{RELEASE}/dist"))
-    if not any(folder.glob("*.deb")):
-        source = unpack(RELEASE)
-        run(source / "Scripts/build", "--quick", "programs", "web")
-        run(source / "Scripts/fetch-database", source / ".build/database")
-        variables = {"COMPRESSION": "1", "TARBALL": "no", "TANDEM_PROGRAMS": str(source / ".build-quick/release")}
-        run(source / "Scripts/package", folder, env={**os.environ, **variables})
-    return next(folder.glob("*.deb"))
+    return package_of()
 
 
 @pytest.fixture(scope="module")

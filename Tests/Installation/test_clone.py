@@ -1,4 +1,4 @@
-"""`make install` in a fresh clone."""
+"""`make install` in a fresh clone, which takes the programs from the cache if they are there."""
 
 import shutil
 

@@ -1,18 +1,15 @@
 """Replicates an installation of release 5f47f1c, whose first machine has the only database and files."""
 
 import json
-import os
 import shutil
 
 import pytest
 
-from hosts.commands import run
 from hosts.network import FLOATING_ADDRESS, SERVERS
-from releases import NEW_FLOOR, unpack
+from releases import NEW_FLOOR, package_of
 from scratch.centre import Centre, setup_link
 from scratch.cluster import address_holder, primary, sql
 from scratch.reader import Reader
-from support.processes import ROOT
 from support.waiting import until
 
 RELEASE = "5f47f1c"
@@ -23,15 +20,7 @@ OLD_DATABASE = "psql -h /var/lib/tandem/apps/postgres -U tandem postgres -c"
 @pytest.fixture(scope="module")
 def old_package():
     """The release's Debian package, which is built once."""
-    folder = ROOT / f".build-{RELEASE}/dist"
-    if not any(folder.glob("*.deb")):
-        source = unpack(RELEASE)
-        # Today's script optimizes fewer modules, and so builds faster.
-        shutil.copy(ROOT / "Scripts/quick-frontend", source / "Scripts")
-        run(source / "Scripts/build", "programs", env={**os.environ, "QUICK_BUILD": "1"})
-        run(source / "web/build")
-        run(source / "Scripts/package", folder, env={**os.environ, "COMPRESSION": "1"})
-    return next(folder.glob("*.deb"))
+    return package_of(RELEASE)
 
 
 @pytest.fixture(scope="module")
