@@ -5,8 +5,8 @@ SHELL := /bin/bash
 .NOTPARALLEL:
 # Debian's Python. A version manager's would change the environment, which makes SwiftPM plan the build again.
 PYTHON := /usr/bin/python3
-.PHONY: help run run-case-system models stop reset setup build programs lint test test-full test-unit acceptance screenshots test-planted \
-	test-theory fuzz chaos soak bench-apps bench-calls bench-log bench-failover bench-membership bench-match \
+.PHONY: help run run-case-system models stop reset setup build programs lint test test-full test-status test-unit acceptance screenshots \
+	test-planted test-theory fuzz chaos soak bench-apps bench-calls bench-log bench-failover bench-membership bench-match \
 	bench-journey bench-route bench-replay package install clean
 
 help:
@@ -24,7 +24,9 @@ help:
 	@echo '  make install           install into /usr/local (PREFIX=DIR: elsewhere; DESTDIR=DIR: below a staging folder)'
 	@echo 'Test'
 	@echo '  make test              lint, unit tests, released data, the main path of each use case, seeds, a short chaos run'
-	@echo '  make test-full         all tests, optimized; resumes if interrupted (PARTS=chaos: one part; RESTART=1; root)'
+	@echo '  make test-full         the parts of all tests that are missing or oldest, optimized; writes Tests/Ledger (root)'
+	@echo '                         MINUTES=60: for so long; PARTS="web e2e-phone*": these; MENDED=1: they are no longer flaky'
+	@echo '  make test-status       which parts have passed, and how long ago; builds nothing'
 	@echo '  make test-unit         Swift unit tests (FILTER=RoutingTests: those that match)'
 	@echo '  make acceptance        acceptance checks (CASES="CE18 CE34": of these use cases; CHECK=3: one check)'
 	@echo '  make lint              style and types of Swift, TypeScript and Python'
@@ -47,7 +49,7 @@ help:
 	@echo 'Other'
 	@echo '  make build             optimized build of all programs, the benchmarks and the web app'
 	@echo '  make screenshots       renew the pictures in docs/images'
-	@echo '  make clean             stop the sample centre, and delete its data and everything that was built'
+	@echo '  make clean             stop the sample centre, and delete its data and all that was built, except the cache'
 
 setup:
 	@Scripts/setup
@@ -100,8 +102,11 @@ test:
 	@$(PYTHON) Scripts/test
 
 test-full:
-	@Scripts/setup test oracles matrix chaos package hosts scikit-learn
-	@OPTIMIZE=1 $(PYTHON) Scripts/test $(if $(filter-out 0,$(RESTART)),--restart) --full $${PARTS:-}
+	@DEBIAN_ONLY=1 Scripts/setup test
+	@exec $(PYTHON) Scripts/test --full="$${PARTS:-}" $(if $(MINUTES),--minutes=$(MINUTES)) $(if $(filter-out 0,$(MENDED)),--mended)
+
+test-status:
+	@$(PYTHON) Scripts/test --status
 
 test-unit: setup
 	@$(PYTHON) Scripts/test --unit="$${FILTER:-}"

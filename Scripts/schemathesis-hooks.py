@@ -2,6 +2,7 @@
 import functools
 import itertools
 import json
+import os
 import pathlib
 import random
 import time
@@ -9,8 +10,8 @@ import time
 import requests
 import schemathesis
 
-API = "http://127.0.0.1:8081/api/v1"
-TOKENS = json.loads((pathlib.Path(__file__).resolve().parent.parent / ".run/tokens.json").read_text())
+API = os.environ["FUZZED_URL"] + "/api/v1"
+TOKENS = json.loads(pathlib.Path(os.environ["FUZZED_TOKENS"]).read_text())
 AGENTS = [name.removeprefix("agent:") for name in TOKENS if name.startswith("agent:")]
 MEDIA = ["voice", "chat", "message", "email", "social", "workitem"]
 QUEUE = "api-fuzz"

@@ -6,9 +6,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from xml.etree import ElementTree
 
-# The reasons with which `testing.partial_runs` skips a test.
-LEFT_OUT = "left out for lack of time"
-PASSED_EARLIER = "passed before the interruption"
+# The only skips that a part of the ledger may have. Each test needs data from outside, which the variable names.
+LISTED_SKIPS = re.compile(r"\b(DMN_CASES|MAIL_SAMPLES|TWEETEVAL)\b")
 # The characters of a failure's message that the summary shows.
 MESSAGE_LIMIT = 300
 
@@ -19,28 +18,30 @@ class Result:
     # The reason of each skipped test.
     skipped: tuple[str, ...] = ()
     failures: tuple[str, ...] = ()
-    # The module of each test that the time limit left out.
-    left_out: tuple[str, ...] = ()
+    # The ids of all tests, and of those that failed.
+    ids: tuple[str, ...] = ()
+    failed_ids: tuple[str, ...] = ()
 
     def __add__(self, other: "Result") -> "Result":
         return Result(
             self.passed + other.passed,
             self.skipped + other.skipped,
             self.failures + other.failures,
-            self.left_out + other.left_out,
+            self.ids + other.ids,
+            self.failed_ids + other.failed_ids,
         )
 
     def __str__(self) -> str:
         return f"{self.passed} passed, {len(self.failures)} failed, {len(self.skipped)} skipped"
 
 
-def read_report(path: Path, status: int) -> Result:
+def read_report(path: Path, status: int, allows_any_skip: bool) -> Result:
     """Counts the tests of a run. A crash, an unexplained exit status or a run without tests counts as one failure."""
     try:
         cases = list(ElementTree.fromstring(escape_swift_names(path.read_text())).iter("testcase"))
     except (OSError, UnicodeDecodeError, ElementTree.ParseError) as error:
         return Result(failures=(f"ended with status {status} and no readable report: {error}",))
-    result = sum(map(read_case, cases), Result())
+    result = sum((read_case(case, allows_any_skip) for case in cases), Result())
     if status != 0 and not result.failures:
         return result + Result(failures=(f"ended with status {status}",))
     if not result.passed and not result.failures:
@@ -57,17 +58,19 @@ def escape_swift_names(report: str) -> str:
     return re.sub(r"^ +<testcase .*$", escape_names, report, flags=re.MULTILINE)
 
 
-def read_case(case: ElementTree.Element) -> Result:
+def read_case(case: ElementTree.Element, allows_any_skip: bool) -> Result:
+    name = f"{case.get('classname', '')} {case.get('name', '')}".strip()
+
+    def failed(*details: str) -> Result:
+        return Result(failures=(": ".join(filter(None, [name, *details])),), ids=(name,), failed_ids=(name,))
+
     if faults := case.findall("failure") + case.findall("error"):
-        name = f"{case.get('classname', '')} {case.get('name', '')}".strip()
         # The summary must be enough to find the cause where only the end of the output is kept.
         place = re.findall(r"^\S+\.py:\d+", faults[0].text or "", re.MULTILINE)[:1]
-        message = " ".join(faults[0].get("message", "").split())[:MESSAGE_LIMIT]
-        return Result(failures=(": ".join(filter(None, [name, *place, message])),))
+        return failed(*place, " ".join(faults[0].get("message", "").split())[:MESSAGE_LIMIT])
     if (skip := case.find("skipped")) is not None:
         reason = skip.get("message") or (skip.text or "").strip() or "no reason given"
-        if reason == LEFT_OUT:
-            return Result(left_out=(case.get("classname", ""),))
-        if reason != PASSED_EARLIER:
-            return Result(skipped=(reason,))
-    return Result(passed=1)
+        if allows_any_skip or LISTED_SKIPS.search(reason):
+            return Result(skipped=(reason,), ids=(name,))
+        return failed("unlisted skip", reason)
+    return Result(passed=1, ids=(name,))

@@ -8,14 +8,12 @@ import shutil
 import signal
 import subprocess
 import sys
-import textwrap
 import time
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from testing.progress import Progress
 from testing.results import Result, read_report
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -49,10 +47,7 @@ class RunningStep:
         self.began = time.monotonic()
         self.seconds = 0.0
         command = step.command + ([step.report_option, str(self.report)] if step.report_option else [])
-        self.report.unlink(missing_ok=True)
-        # A step that is resumed keeps its earlier output.
-        with self.log.open("ab") as log:
-            self.output_start = log.tell()
+        with self.log.open("wb") as log:
             self.process = subprocess.Popen(
                 [IDLE, *command] if is_idle else command,
                 cwd=ROOT,
@@ -64,16 +59,17 @@ class RunningStep:
                 process_group=None if is_idle else 0,
             )
 
-    def wait(self) -> Result:
+    def wait(self, allows_any_skip: bool) -> Result:
         try:
             status = self.process.wait(self.step.limit_seconds)
         except subprocess.TimeoutExpired:
             self.stop()
-            return Result(failures=(f"stopped at its limit of {self.step.limit_seconds:g} s",))
+            stopped = Result(failures=(f"stopped at its limit of {self.step.limit_seconds:g} s",))
+            return stopped + read_report(self.report, 0, allows_any_skip) if self.report.exists() else stopped
         finally:
             self.seconds = time.monotonic() - self.began
         if self.step.report_option:
-            return read_report(self.report, status)
+            return read_report(self.report, status, allows_any_skip)
         if status != 0:
             return Result(failures=(f"ended with status {status}",))
         return Result(passed=0 if self.step.is_build else 1)
@@ -82,7 +78,6 @@ class RunningStep:
         """Copies the log to standard output until the process has ended."""
         print(f"== {self.step.name}", flush=True)
         with self.log.open("rb") as log:
-            log.seek(self.output_start)
             while True:
                 has_ended = self.process.returncode is not None
                 shutil.copyfileobj(log, sys.stdout.buffer)
@@ -104,18 +99,15 @@ class RunningStep:
 
 
 class Runner:
-    """One run of tests. A failed step does not prevent later steps.
+    """One run of tests, which empties its folder of logs. A failed step does not prevent later steps."""
 
-    With the `key` of an interrupted run, its finished steps keep their results. Only builds run again.
-    """
-
-    def __init__(self, logs: Path, key: str | None = None) -> None:
+    def __init__(self, logs: Path, allows_any_skip: bool = True) -> None:
         self.logs = logs
+        self.allows_any_skip = allows_any_skip
         self.began = time.monotonic()
         self.finished: list[tuple[Step, Result, float]] = []
-        self.progress = Progress(logs, key)
-        if self.progress.is_resumed:
-            print("== Resuming an interrupted run of the same files. RESTART=1 starts from the beginning.")
+        shutil.rmtree(logs, ignore_errors=True)
+        logs.mkdir(parents=True)
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             signal.signal(number, lambda received, _frame: sys.exit(128 + received))
 
@@ -138,30 +130,19 @@ class Runner:
         with ThreadPoolExecutor(len(steps)) as pool:
             try:
                 for step in steps:
-                    if earlier := self.progress.earlier(step.name):
-                        self.finished.append((step, *earlier))
-                    else:
-                        running.append(RunningStep(step, self.logs, is_idle))
-                pending = [pool.submit(process.wait) for process in running]
+                    running.append(RunningStep(step, self.logs, is_idle))
+                pending = [pool.submit(process.wait, self.allows_any_skip) for process in running]
                 yield
                 for process, future in zip(running, pending, strict=True):
                     process.show_output()
-                    result = future.result()
-                    self.finished.append((process.step, result, process.seconds))
-                    if not process.step.is_build:
-                        self.progress.record(process.step.name, result, process.seconds)
+                    self.finished.append((process.step, future.result(), process.seconds))
             finally:
                 for process in running:
                     process.stop()
 
     def summarize(self) -> int:
         """Prints a line for each step and then the totals. Returns the exit status of the run."""
-        self.progress.finish()
         total = sum((result for _, result, _ in self.finished), Result())
-        if total.left_out:
-            print(f"== Left out for lack of time: {len(total.left_out)} tests, which make acceptance runs")
-            counts = sorted(collections.Counter(total.left_out).items())
-            print(textwrap.fill(" ".join(f"{module}({count})" for module, count in counts), width=120))
         print(f"== Summary after {time.monotonic() - self.began:.0f} s")
         for step, result, seconds in self.finished:
             verdict = "FAILED" if result.failures else "ok"
@@ -171,6 +152,6 @@ class Runner:
             for failure in result.failures:
                 print(f"    {failure}")
             if result.failures:
-                print(f"    output: {os.path.relpath(step.log(self.logs), ROOT)}")
+                print(f"    output: {step.log(self.logs)}")
         print(total)
         return 1 if total.failures else 0

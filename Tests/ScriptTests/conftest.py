@@ -2,6 +2,8 @@ import signal
 
 import pytest
 
+from small_project import SmallProject
+
 
 @pytest.fixture(autouse=True)
 def restored_signals():
@@ -10,3 +12,8 @@ def restored_signals():
     yield
     for number, handler in handlers.items():
         signal.signal(number, handler)
+
+
+@pytest.fixture
+def project(tmp_path):
+    return SmallProject.create(tmp_path)

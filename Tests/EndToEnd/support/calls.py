@@ -19,7 +19,7 @@ PHONE_PASSWORD = "a-long-phone-password"
 
 def require_asterisk():
     if not all((VOICE_PROGRAMS / "bin" / name).exists() for name in ("asterisk", "rtpengine")):
-        pytest.skip("Asterisk is not installed: Scripts/setup voice has failed")
+        pytest.fail("Asterisk is not installed; run `Scripts/setup voice`")
 
 
 @dataclass
