@@ -102,6 +102,7 @@ test:
 	@$(PYTHON) Scripts/test
 
 test-full:
+	@[ $$EUID = 0 ] || { echo '== make test-full needs root, without which some tests would be recorded as failed'; exit 2; }
 	@DEBIAN_ONLY=1 Scripts/setup test
 	@exec $(PYTHON) Scripts/test --full="$${PARTS:-}" $(if $(MINUTES),--minutes=$(MINUTES)) $(if $(filter-out 0,$(MENDED)),--mended)
 
