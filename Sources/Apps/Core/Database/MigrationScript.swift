@@ -10,6 +10,11 @@ package struct MigrationScript: Sendable {
         words = text.lowercased().utf8.split { " \n(),;".utf8.contains($0) }.map { String(decoding: $0, as: UTF8.self) }
     }
 
+    /// Reads only the beginning, because every start checks all scripts.
+    static func isBackgroundIndex(_ text: String) -> Bool {
+        MigrationScript(String(text.prefix(60))).words.starts(with: backgroundPrefix)
+    }
+
     /// Set for a script of the form `CREATE INDEX CONCURRENTLY IF NOT EXISTS name ON table …`.
     package var backgroundIndex: (name: String, table: String)? {
         let rest = Array(words.dropFirst(Self.backgroundPrefix.count).prefix(3))

@@ -42,8 +42,8 @@ package struct Migrations: Sendable {
                 try await Task.sleep(for: pause.next())
             }
         }
-        let scripts = features.flatMap(\.scripts).map(MigrationScript.init)
-        database.indexes.request(scripts.filter { $0.backgroundIndex != nil })
+        let indexes = features.flatMap(\.scripts).filter(MigrationScript.isBackgroundIndex)
+        database.indexes.request(indexes.map(MigrationScript.init))
     }
 
     /// Migrates tables that are not in use. Also lifts the time limit of statements for the rest of the transaction.

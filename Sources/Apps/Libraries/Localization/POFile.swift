@@ -14,6 +14,7 @@ package struct POFile: Sendable {
         package var description: String { "line \(line) is not valid in a PO file" }
     }
 
+    private static let padding = CharacterSet.whitespaces.union(["\u{FEFF}"])
     private static let escapes: [Unicode.Scalar: Unicode.Scalar] = [
         "n": "\n", "t": "\t", "r": "\r", "\"": "\"", "\\": "\\",
     ]
@@ -26,7 +27,7 @@ package struct POFile: Sendable {
         var isFuzzy = false
         let lines = text.split(omittingEmptySubsequences: false) { $0 == "\n" || $0 == "\r\n" }
         for (index, written) in lines.enumerated() {
-            let line = written.trimmingCharacters(in: .whitespaces.union(["\u{FEFF}"]))
+            let line = written.trimmingCharacters(in: Self.padding)
             let keyword = line.prefix { $0.isASCII && $0 != " " && $0 != "\"" }
             if fields.last?.keyword.hasPrefix("msgstr") == true, !keyword.isEmpty, !keyword.hasPrefix("msgstr") {
                 add(fields, isFuzzy: isFuzzy)

@@ -27,7 +27,7 @@ enum ClusterRoutes {
         Route(
             method: "GET", template: "\(Route.base)/openapi.json", summary: "Describe this API", roles: [],
             answers: [.init(status: 200, note: "OpenAPI 3.1.", schema: .anything)],
-            handler: { _, services in APIAnswer(constantJSON: services.document) }),
+            handler: { _, services in APIAnswer(constantJSON: await services.document.body()) }),
         ClusterHealthRoute.route, MetricsRoute.route,
     ]
 

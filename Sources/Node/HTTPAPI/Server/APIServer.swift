@@ -109,7 +109,7 @@ public struct APIServer: Service {
             admission: AdmissionGate(capacity: settings.policy.concurrentRequests),
             started: system.node.world.clock.now,
             feeds: EventFeeds(), logger: logger,
-            document: ConstantBody(OpenAPIDocument.make(routes, version: settings.version).encoded))
+            document: ServedDocument(routes, version: settings.version))
     }
 
     package var admission: AdmissionGate { services.admission }

@@ -27,8 +27,7 @@ struct APIServices: Sendable {
     let started: Instant
     let feeds: EventFeeds
     let logger: Logger
-    /// The OpenAPI document, made once.
-    let document: ConstantBody
+    let document: ServedDocument
     /// The principal of routes that need no token.
     let nobody = Principal(TokenClaims(subject: "", roles: [], divisions: [], expires: .distantFuture))
 

@@ -12,6 +12,13 @@ package protocol BatchKind: RestorableKind {
     func apply(_ entry: ApplyRequest.Entry, replacing: Bool, by user: Principal) async throws -> EntryResult
 }
 
+private let kindIDs = TypeCache<String>()
+
+extension BatchKind {
+    /// The id in the descriptor, which is costly to derive.
+    var kindID: String { kindIDs.value(for: Self.self) { descriptor.id } }
+}
+
 extension APIModel {
     /// Returns the document that results from an entry's fields, before validation.
     package static func merge(_ patch: JSONValue, into stored: JSONValue?, schema: Schema) -> JSONValue {

@@ -18,12 +18,8 @@ struct BatchRoutes: Sendable {
     let kinds: [any BatchKind]
     /// The deleted rows of the entries that are restored, by their names.
     var restoring: [String: DeletedParts] = [:]
-    private let descriptors: [KindDescriptor]
 
-    init(kinds: [any BatchKind]) {
-        self.kinds = kinds
-        descriptors = kinds.map { $0.descriptor }
-    }
+    init(kinds: [any BatchKind]) { self.kinds = kinds }
 
     var routes: [Route] {
         let selection: [Schema.Field] = [
@@ -35,8 +31,8 @@ struct BatchRoutes: Sendable {
                 access: .signedIn,
                 output: .json(KindDescriptor.listSchema)
             ) { _, user in
-                let readable = kinds.indices.filter { user.has(kinds[$0].permissions.read) }
-                return Response(200, JSONValue.fields(["items": .list(readable.map { descriptors[$0].json })]).encoded)
+                let readable = kinds.filter { user.has($0.permissions.read) }
+                return Response(200, JSONValue.fields(["items": .list(readable.map { $0.descriptor.json })]).encoded)
             },
             Route(
                 .get, "/app-configuration/documents", "Export the documents of one kind that you may read",
@@ -50,7 +46,7 @@ struct BatchRoutes: Sendable {
     }
 
     private func documents(_ call: Call, _ user: Principal) async throws -> Response {
-        guard let index = descriptors.firstIndex(where: { $0.id == call.query["kind"] }) else {
+        guard let index = kinds.firstIndex(where: { $0.kindID == call.query["kind"] }) else {
             throw Problem.notFound("such kind")
         }
         var items: [JSONValue] = []
@@ -162,7 +158,8 @@ struct BatchRoutes: Sendable {
     /// Sends the entries that are not the applications' own.
     private func send(_ batch: ApplyRequest, to cluster: TandemClient, isDryRun: Bool) async throws -> ApplyReport {
         var part = batch
-        part.entries.removeAll { entry in descriptors.contains { $0.id == entry.kind } }
+        let own = Set(kinds.map { $0.kindID })
+        part.entries.removeAll { own.contains($0.kind) }
         part.isDryRun = isDryRun
         part.isForced = ChangeMode.current == .force
         part.includesDocuments = isDryRun || batch.includesDocuments
@@ -180,8 +177,9 @@ struct BatchRoutes: Sendable {
         typealias Step = (kind: any BatchKind, entry: ApplyRequest.Entry)
         var steps: [Step] = []
         var removals: [Step] = []
-        for (kind, descriptor) in zip(kinds, descriptors) {
-            for entry in batch.entries where entry.kind == descriptor.id {
+        for kind in kinds {
+            let id = kind.kindID
+            for entry in batch.entries where entry.kind == id {
                 if entry.document == nil { removals.append((kind, entry)) } else { steps.append((kind, entry)) }
             }
         }

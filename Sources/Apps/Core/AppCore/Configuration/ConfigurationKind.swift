@@ -101,10 +101,10 @@ package struct KindInfo: Sendable {
 /// A kind with the schema of its form.
 struct KindDescription: Sendable {
     let info: KindInfo
-    let form: JSONValue
+    let form: @Sendable () -> JSONValue
 
     init<Kind: ConfigurationKind>(_ kind: Kind.Type) {
         info = kind.info
-        form = FormSchema.of(kind)
+        form = { FormSchema.of(Kind.self) }
     }
 }

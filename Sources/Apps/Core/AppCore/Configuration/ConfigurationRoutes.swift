@@ -35,7 +35,7 @@ enum ConfigurationRoutes {
                 [
                     "id": .text($0.info.path), "title": .text($0.info.title), "singular": .text($0.info.singular),
                     "description": .text($0.info.description), "canWrite": .flag(user.has($0.info.write)),
-                    "schema": $0.form,
+                    "schema": $0.form(),
                 ]
             }
             return Response(200, JSONValue.fields(["items": .list(items)]).encoded)

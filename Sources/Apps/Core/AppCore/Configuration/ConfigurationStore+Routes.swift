@@ -22,21 +22,22 @@ extension ConfigurationStore {
 
     var routes: [Route] {
         let info = Kind.info
-        let (view, input) = Self.schemas
-        let page = Schema.list(named: "\(Kind.schemaName)List", of: view)
+        let view = Route.Content.derived { Self.schemas.view }
+        let input = Route.Content.derived { Self.schemas.input }
+        let page = Route.Content.derived { .list(named: "\(Kind.schemaName)List", of: Self.schemas.view) }
         let all = "/\(info.path)"
         let one = "/\(info.path)/{id}"
         return [
             Route(
                 .get, all, "List \(info.title.lowercased())", access: .permission(info.read),
-                query: [Route.search] + Route.paging, output: .json(page)
+                query: [Route.search] + Route.paging, output: page
             ) { try await list($0, $1) },
-            Route(.get, one, "Read a \(info.singular)", access: .permission(info.read), output: .json(view)) {
+            Route(.get, one, "Read a \(info.singular)", access: .permission(info.read), output: view) {
                 try await read($0, $1)
             },
             Route(
-                .put, one, "Create or replace a \(info.singular)", access: .permission(info.write), input: .json(input),
-                output: .json(view), statuses: [200, 201]
+                .put, one, "Create or replace a \(info.singular)", access: .permission(info.write), input: input,
+                output: view, statuses: [200, 201]
             ) { try await put($0, $1) },
             Route(
                 .delete, one, "Delete a \(info.singular)", access: .permission(info.write), output: .none,

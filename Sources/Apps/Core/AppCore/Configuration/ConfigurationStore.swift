@@ -5,7 +5,6 @@ import TandemSDK
 
 /// Reads the documents of one configuration kind through a cache, which a change on any instance clears.
 package struct ConfigurationStore<Kind: ConfigurationKind>: Sendable {
-    let schema = Kind.schema
     let services: Services
     /// Runs after this store has committed a change, and before the response.
     package var didCommit: (@Sendable () async -> Void)?
@@ -15,6 +14,8 @@ package struct ConfigurationStore<Kind: ConfigurationKind>: Sendable {
 
     /// The topic on which a change of any document of this kind is signalled.
     package static var topic: String { "configuration/\(Kind.info.path)" }
+
+    var schema: Schema { Kind.schema }
 
     package init(_ services: Services) {
         self.services = services

@@ -45,11 +45,7 @@ struct NameRoutes: Sendable {
         .rulesSchemas, .decisionTables, .eventTypes,
     ]
 
-    private let kinds: [(id: String, store: any BatchKind)]
-
-    init(kinds: [any BatchKind]) {
-        self.kinds = kinds.map { ($0.descriptor.id, $0) }
-    }
+    let kinds: [any BatchKind]
 
     var route: Route {
         Route(
@@ -62,7 +58,9 @@ struct NameRoutes: Sendable {
             async let ofCluster = Self.clusterNames(
                 Self.clusterKinds.filter { wanted?.contains($0.rawValue) ?? true }, for: user, services)
             var items: [KindNames] = []
-            for (id, store) in kinds where wanted?.contains(id) ?? true && user.has(store.permissions.read) {
+            for store in kinds where user.has(store.permissions.read) {
+                let id = store.kindID
+                guard wanted?.contains(id) ?? true else { continue }
                 let names = try await store.names(limit: Self.nameLimit + 1, for: user)
                 items.append(Self.limited(names, of: id))
             }

@@ -93,13 +93,17 @@ enum OpenAPIDocument {
 
 extension Route.Content {
     fileprivate var schema: Schema {
-        if case .json(let schema) = self { schema } else { .anything }
+        switch self {
+        case .json(let schema): schema
+        case .derived(let derive): derive()
+        case .none, .bytes: .anything
+        }
     }
 
     fileprivate var openAPI: JSONValue? {
         switch self {
         case .none: nil
-        case .json(let schema): OpenAPI.content(schema.openAPI)
+        case .json, .derived: OpenAPI.content(schema.openAPI)
         case .bytes: ["application/octet-stream": [:]]
         }
     }

@@ -9,6 +9,8 @@ package struct Route: Sendable {
     package enum Content: Sendable {
         case none
         case json(Schema)
+        /// JSON whose schema is derived only when the OpenAPI document is read.
+        case derived(@Sendable () -> Schema)
         case bytes
     }
 
@@ -93,7 +95,7 @@ package struct Route: Sendable {
         let isEmpty = Output.self == NoContent.self
         self.init(
             method, path, summary, access: access, query: query, input: input,
-            output: isEmpty ? .none : .json(Output.schema), statuses: isEmpty ? [204] : statuses
+            output: isEmpty ? .none : .derived { Output.schema }, statuses: isEmpty ? [204] : statuses
         ) { call, identity in
             let output = try await handler(call, identity)
             return isEmpty
@@ -106,9 +108,9 @@ package struct Route: Sendable {
         _ method: HTTPRequest.Method, _ path: String, _ summary: String, access: Access<Identity>,
         statuses: [Int] = [200], handler: @escaping @Sendable (Call, Identity, Input) async throws -> Output
     ) {
-        let schema = Input.schema
-        self.init(method, path, summary, access: access, input: .json(schema), statuses: statuses) { call, identity in
-            try await handler(call, identity, Input(json: call.json(), schema: schema))
+        let input = Content.derived { Input.schema }
+        self.init(method, path, summary, access: access, input: input, statuses: statuses) { call, identity in
+            try await handler(call, identity, Input(json: call.json(), schema: Input.schema))
         }
     }
 }

@@ -12,6 +12,8 @@ package protocol APIModel: Codable, Sendable {
     func problems() -> [FieldProblem]
 }
 
+private let derivedSchemas = TypeCache<Schema>()
+
 extension APIModel {
     // `String(describing:)` would search all conformances of the program for each model, which slows the start.
     // Where the optimizer knows the type, it writes a private one as "(Name in _HASH)".
@@ -19,8 +21,7 @@ extension APIModel {
     package static var rules: [String: FieldRule] { [:] }
     package func problems() -> [FieldProblem] { [] }
 
-    /// Derives the schema on each call; store the result where it is needed often.
-    package static var schema: Schema { SchemaProbe().schema(of: self) }
+    package static var schema: Schema { derivedSchemas.value(for: self) { SchemaProbe().schema(of: self) } }
 
     /// Validates a value, fills in its defaults and decodes it.
     package init(json: JSONValue, schema: Schema = Self.schema) throws {

@@ -2,11 +2,15 @@ import JSONDocuments
 
 /// The JSON Schema from which the web app generates a form: without references, and with the rules' display hints.
 struct FormSchema {
+    private static let forms = TypeCache<JSONValue>()
+
     private let probe = SchemaProbe()
 
     static func of<Model: APIModel>(_ type: Model.Type) -> JSONValue {
-        let form = FormSchema()
-        return form.inlined(form.probe.schema(of: type))
+        forms.value(for: type) {
+            let form = FormSchema()
+            return form.inlined(form.probe.schema(of: type))
+        }
     }
 
     private func inlined(_ schema: Schema, rules: [String: FieldRule] = [:]) -> JSONValue {
