@@ -19,6 +19,14 @@ import Testing
         #expect(decisions == Array(repeating: true, count: 9) + [false])
     }
 
+    @Test func `a restart waits two seconds, unless the environment names a valid delay`() throws {
+        #expect(try RestartPolicy.delay(in: [:]) == .seconds(2))
+        #expect(try RestartPolicy.delay(in: ["TANDEM_RESTART_MILLISECONDS": "250"]) == .milliseconds(250))
+        for text in ["-1", "60001", "2s", ""] {
+            #expect(throws: CommandFailure.self) { try RestartPolicy.delay(in: ["TANDEM_RESTART_MILLISECONDS": text]) }
+        }
+    }
+
     @Test func `an excerpt has the last lines of this run only, without control characters`() throws {
         try folder.create("n1.log", "an earlier run\n")
         let log = ChildLog(file: folder["n1.log"])

@@ -80,6 +80,7 @@ struct Dev: AsyncParsableCommand {
     func run() async throws {
         StopSignal.install()
         do {
+            let restartDelay = try RestartPolicy.delay(in: ProcessInfo.processInfo.environment)
             let installation = try Installation.current(web: web)
             let sampleFiles =
                 sample ? try Sample(directory: try installation.sampleDirectory(), withChats: sampleChats) : nil
@@ -96,7 +97,7 @@ struct Dev: AsyncParsableCommand {
             let stack = DevStack(
                 folder: folder, layout: layout, installation: installation, state: state, sample: sampleFiles,
                 testClock: testClock)
-            try await stack.run()
+            try await stack.run(restartDelay: restartDelay)
         } catch {
             throw CommandFailure(error, doing: "Tandem could not run in \(dir)")
         }

@@ -45,7 +45,7 @@ struct DevStack: Sendable {
     }
 
     /// Returns after a stop signal. Whether it returns or throws, no child is left running.
-    func run() async throws {
+    func run(restartDelay: Duration) async throws {
         try await waitForEarlierChildren()
         for listener in layout.listeners { try PortCheck.require(listener.port, for: listener.purpose) }
         if sampleToLoad != nil { try PortCheck.require(layout.stagingPort, for: "loading the sample") }
@@ -55,7 +55,7 @@ struct DevStack: Sendable {
         try folder.write(state)
         do {
             try await withThrowingTaskGroup(of: Void.self) { group in
-                group.addTask { try await supervise() }
+                group.addTask { try await supervise(restartDelay: restartDelay) }
                 group.addTask {
                     try await start()
                     try await renewTokens()
@@ -217,20 +217,20 @@ struct DevStack: Sendable {
                 throw CommandFailure(
                     .failed, "\(child.name) was not ready within \(Self.readyTimeout). \(await child.log.excerpt())")
             }
-            try await Task.sleep(for: .milliseconds(50))
+            try await Task.sleep(for: .milliseconds(100))
         }
         await child.markReady()
     }
 
     /// Returns after a stop signal. The stack keeps running without a crash-looping node while a majority is left.
-    private func supervise() async throws {
+    private func supervise(restartDelay: Duration) async throws {
         while !StopSignal.isReceived {
             var abandonedNodes = 0
             for node in nodes {
-                try await node.poll()
+                try await node.poll(restartDelay: restartDelay)
                 if await node.isAbandoned { abandonedNodes += 1 }
             }
-            for program in media + [apps] { try await program.poll() }
+            for program in media + [apps] { try await program.poll(restartDelay: restartDelay) }
             if await apps.isAbandoned || abandonedNodes * 2 >= nodes.count {
                 throw CommandFailure(.failed, "Tandem has stopped because of this crash loop. Its data is kept.")
             }

@@ -47,7 +47,7 @@ actor ProcessSupervisor {
     func markReady() { hasBeenReady = true }
 
     /// Handles an exit or a restart that is due. Throws if the process exited before it was ever ready.
-    func poll() async throws {
+    func poll(restartDelay: Duration) async throws {
         switch phase {
         case .running(let process, let since):
             guard let ending = process.ending else { return }
@@ -57,8 +57,8 @@ actor ProcessSupervisor {
                 throw CommandFailure(.failed, "\(name) \(ending) before it was ready. \(log.excerpt())")
             }
             if policy.shouldRestart(afterRunOf: .now - since) {
-                phase = .restarting(at: .now + RestartPolicy.delay)
-                Console.complain("\(name) \(ending); restarting it in \(RestartPolicy.delay). See \(log.file)")
+                phase = .restarting(at: .now + restartDelay)
+                Console.complain("\(name) \(ending); restarting it in \(restartDelay). See \(log.file)")
             } else {
                 phase = .abandoned
                 Console.complain(
