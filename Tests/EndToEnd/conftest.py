@@ -35,6 +35,7 @@ from support.site import Site
 from support.speech_stand_in import SpeechStandIn
 from support.stack import Stack
 from support.telephony.pbx import Pbx
+from support.users import PASSWORD
 from support.work import Work
 from support.workforce import Workforce
 from support.zone import ZONE
@@ -46,6 +47,10 @@ resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_N
 
 Stack.shards = 4
 Stack.time_zone = ZONE.key
+Stack.is_prepared = True
+Stack.restart_milliseconds = 0
+# The applications hash this one password cheaply.
+os.environ["TANDEM_TEST_PASSWORD"] = PASSWORD
 # Flows and bots respond to each message at once. `test_turns.py` tests the wait for the rest of a turn.
 os.environ["TANDEM_TURN_PAUSE_SECONDS"] = "0"
 

@@ -31,6 +31,9 @@ struct TandemApps: AsyncParsableCommand {
     @Flag(name: .long, help: "Only check the configuration file.")
     var check = false
 
+    @Flag(name: .long, help: "Only create or upgrade the database's tables. Every start does that too.")
+    var migrate = false
+
     @Flag(name: .long, help: "Only write Asterisk's configuration into voice.directory.")
     var configureVoice = false
 
@@ -67,6 +70,10 @@ struct TandemApps: AsyncParsableCommand {
             let instance = try AppInstance(
                 settings, features: AllFeatures.list, hasTestClock: testClock, logger: logger)
             guard !check else { return print("\(config) is valid") }
+            if migrate {
+                try await instance.migrate()
+                return print("The database is up to date.")
+            }
             guard !moveFiles else { return print(try await FileMove(settings, features: AllFeatures.list).run()) }
             if configureVoice {
                 guard let folder = settings.voice.map(AsteriskFolder.init) else {

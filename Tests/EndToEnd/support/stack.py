@@ -15,6 +15,7 @@ import psutil
 
 from support.api import Api, is_ready
 from support.ports import release_port, reserve_port
+from support.prepared_database import copy_prepared_database
 from support.processes import ROOT, WEB, Child, is_running, log_tail, program, temporary_folder
 from support.tokens import sign_token
 from support.users import User
@@ -35,6 +36,10 @@ class Stack:
     shards: int | None = None
     # The organization's zone in a new installation without the sample.
     time_zone: str | None = None
+    # Whether a new installation gets a copy of a migrated database, which saves most of the cost of its start.
+    is_prepared = False
+    # The pause before a killed process is restarted. With several nodes it stays at 2 s, so that they fail over.
+    restart_milliseconds = 2000
     # A command that starts `tandemctl dev`, which it gets as further arguments.
     launcher: Sequence[str] = ()
     # Whether calls are refused for load. The tests' machine is usually overloaded.
@@ -102,7 +107,11 @@ class Stack:
         is_new = not (self.directory / "data").exists()
         if self.shards and is_new:
             location += ["--shards", str(self.shards)]
-        variables = ["env", f"TANDEM_REFUSES_WHEN_BUSY={json.dumps(self.refuses_when_busy)}"] * self.has_voice
+        if self.is_prepared and not (self.directory / "apps").exists():
+            copy_prepared_database(self.tandemctl().with_name("tandem-apps"), self.directory / "apps/postgres")
+        variables = ["env", f"TANDEM_REFUSES_WHEN_BUSY={json.dumps(self.refuses_when_busy)}"]
+        if len(self.node_urls) == 1:
+            variables.append(f"TANDEM_RESTART_MILLISECONDS={self.restart_milliseconds}")
         self._dev = Child([*self.launcher, *variables, self.tandemctl(), "dev", *location, *self._options], log)
 
         def has_started() -> bool:
@@ -155,7 +164,7 @@ class Stack:
         return psutil.Process(int((self.directory / f"{name}.pid").read_text()))
 
     def kill(self, name: str) -> None:
-        """Sends SIGKILL to a process. `tandemctl dev` starts it again after two seconds."""
+        """Sends SIGKILL to a process. `tandemctl dev` starts it again."""
         self._dev.track_descendants()
         process = self.process(name)
         self._avoid_crash_loop(name, process)

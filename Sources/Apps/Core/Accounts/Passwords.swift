@@ -13,8 +13,8 @@ enum Passwords {
     static let threadCount = min(max(2, ProcessInfo.processInfo.activeProcessorCount / 2), 16)
     static let busy = Problem.unavailable("Too many people are signing in at once. Try again.")
 
-    private static let passes: UInt32 = 2
-    private static let memoryKiB: UInt32 = 19 << 10
+    /// The one password that is hashed at the lowest cost, for tests that create thousands of users with it.
+    private static let testPassword = ProcessInfo.processInfo.environment["TANDEM_TEST_PASSWORD"]
     private static let saltSize = 16
     private static let hashSize = 32
     /// Hashes that may be waiting or running; more are refused with 503. Sign-ins wait in ``SignInQueue`` first.
@@ -28,7 +28,9 @@ enum Passwords {
 
     /// Returns the hash with its salt and parameters, in the PHC string format.
     static func hash(_ password: String) async throws -> String {
-        try await compute(password) { bytes in
+        let passes: UInt32 = password == testPassword ? 1 : 2
+        let memoryKiB: UInt32 = password == testPassword ? 8 : 19 << 10
+        return try await compute(password) { bytes in
             let length = argon2_encodedlen(passes, memoryKiB, 1, UInt32(saltSize), UInt32(hashSize), Argon2_id)
             var encoded = [CChar](repeating: 0, count: length)
             let result = argon2id_hash_encoded(

@@ -7,7 +7,7 @@ import pytest
 
 from support.api import Api, refused
 from support.statements import Statements
-from support.users import COOKIE, PASSWORD
+from support.users import COOKIE
 
 
 @pytest.mark.main_path
@@ -33,11 +33,12 @@ def test_a_sign_out_costs_no_statement_for_the_other_sessions(stack, centre):
 
 
 def test_a_shift_signs_in_at_once_from_one_address(centre):
-    users = [centre.user(f"Clerk {number}", ["supervisor"]) for number in range(15)] * 10
-    office = users[0].api
+    password = "hashed at the full cost"
+    users = [centre.user(f"Clerk {number}", ["supervisor"], password=password) for number in range(15)] * 10
+    office = Api(centre.url)
 
     def sign_in(user):
-        return office.request("POST", "/session", {"username": user.username, "password": PASSWORD}).status_code
+        return office.request("POST", "/session", {"username": user.username, "password": password}).status_code
 
     with ThreadPoolExecutor(len(users)) as pool:
         assert list(pool.map(sign_in, users)) == [200] * len(users)

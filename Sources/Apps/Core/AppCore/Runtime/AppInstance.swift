@@ -46,13 +46,7 @@ package struct AppInstance: Service {
         databaseWait: Duration = .seconds(60), didFail: @escaping @Sendable (any Error) -> Void = { _ in },
         serve: (Registry, Services) async throws -> Void
     ) async throws {
-        var postgres: PostgresServer?
-        if let directory = settings.database.directory {
-            postgres = try await PostgresServer(
-                directory: directory, programs: settings.database.programs, logger: logger)
-        }
-        let database = Database(
-            url: postgres?.url ?? settings.database.url ?? "", connections: settings.database.connections)
+        let (postgres, database) = try await openDatabase()
         let permissions =
             [.readAudit, .readMetrics, .exportCustomers, .manageBackups, .moveTestClock]
             + [.readHistory, .searchConversations, .shareConversations, .editCustomers]
@@ -61,7 +55,7 @@ package struct AppInstance: Service {
             settings, database: database, features: features, permissions: permissions, hasTestClock: hasTestClock,
             logger: logger)
         // PostgreSQL stops last: leaving this scope cancels it and waits for it.
-        async let _: Void? = { [postgres] in await postgres?.run() }()
+        async let _: Void? = postgres?.run()
         // It starts first, because a frozen instance can hold a lock that the migrations need.
         async let _: Void = DatabaseMonitor(database, logger: logger).run()
         let registry = try await install(services)
@@ -83,6 +77,25 @@ package struct AppInstance: Service {
             defer { group.cancelAll() }
             try await serve(registry, services)
         }
+    }
+
+    /// Creates or upgrades the tables, and does nothing else. It needs no cluster.
+    package func migrate() async throws {
+        let (postgres, database) = try await openDatabase()
+        async let _: Void? = postgres?.run()
+        let all = migrations + [BackupScope.ownMigrations]
+        try await database.retrying { try await Migrations.apply(all, to: database) }
+    }
+
+    /// Also returns the instance's own server, if it has one. The caller must run it.
+    private func openDatabase() async throws -> (PostgresServer?, Database) {
+        var postgres: PostgresServer?
+        if let directory = settings.database.directory {
+            postgres = try await PostgresServer(
+                directory: directory, programs: settings.database.programs, logger: logger)
+        }
+        let url = postgres?.url ?? settings.database.url ?? ""
+        return (postgres, Database(url: url, connections: settings.database.connections))
     }
 
     private var migrations: [Migrations] {
