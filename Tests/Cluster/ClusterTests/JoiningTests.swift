@@ -154,6 +154,18 @@ import Testing
         #expect(named.map(\.0) == [900, 960] && named.allSatisfy { $0.1 == ids[4] })
     }
 
+    @Test(arguments: [("aabbc", 1, false), ("aabbcc", 2, false), ("aabbcc", 1, true), ("aabcd", 1, true)])
+    func `a node is named only if its groups can stay in as many zones`(zones: String, lost: Int, isNamed: Bool) {
+        let nodes = (1...zones.count).map { NodeID("n\($0)") }
+        var desk = RegistryDesk()
+        desk.ask(.found(ShardMap(shardCount: 8, nodes: nodes, replicationFactor: 3)))
+        for (node, zone) in zip(nodes, zones) { desk.ask(.announce(node, NodeProfile(zone: String(zone), disk: 1))) }
+        _ = desk.settleAll()
+        var missing = MissingNodes()
+        let named = look(&missing, desk.map, Set(nodes.dropLast(lost)), from: 0, to: 902)
+        #expect(named.map(\.1) == (isNamed ? [nodes[nodes.count - 1]] : []))
+    }
+
     @Test func `who comes back in between begins anew`() {
         let map = ShardMap(shardCount: 8, nodes: ids, replicationFactor: 3)
         var missing = MissingNodes()

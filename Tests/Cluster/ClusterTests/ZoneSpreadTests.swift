@@ -61,6 +61,23 @@ import Testing
         #expect(crowded(desk.map) == 0)
     }
 
+    @Test func `the replicas of a lost zone go to another one, although its first node's began to go to its second`() {
+        var desk = started("aabbccdd")
+        _ = desk.settleAll()
+        let lost = [node(6), node(7)]
+        desk.ask(.replace(lost[0]))
+        func isStuck(_ group: ShardID) -> Bool {
+            desk.map.target(of: group)?.contains(lost[1]) == true && !desk.map.replicas(of: group).contains(lost[1])
+        }
+        while let group = desk.moving.first, !isStuck(group) { desk.settle(group) }
+        #expect(desk.moving.contains(where: isStuck))
+
+        desk.ask(.replace(lost[1]))
+        #expect(!desk.moving.contains(where: isStuck))
+        _ = desk.settleAll()
+        #expect(lost.flatMap(desk.map.groups(on:)).isEmpty && crowded(desk.map) == 0)
+    }
+
     @Test func `zones that change one node at a time end in a plan for the last of them`() {
         var desk = started("aaaaaa")
         for (index, zone) in "aabbcc".enumerated() { desk.ask(announcement(index, zone)) }

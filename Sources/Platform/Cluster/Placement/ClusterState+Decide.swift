@@ -165,8 +165,16 @@ struct RegistryTurn {
         }
         guard canStartOperation else { return .refused(.tooManyOperations) }
         if !member.isDraining { log(.draining(node, true)) }
+        if kind == .replace { withdrawMoves(to: node, map) }
         let changes = state.map.map { PlacementPlan($0, balances: false).changes } ?? []
         return begin(kind, node: node, steps: changes.map { .init($0.group, from: $0.from, to: $0.to) })
+    }
+
+    /// A move to a lost node never ends, and would hold up all others.
+    private mutating func withdrawMoves(to node: NodeID, _ map: ShardMap) {
+        for group in map.groups where !map.replicas(of: group).contains(node) {
+            if map.target(of: group)?.contains(node) == true { log(.withdrawn(group, decision: nextDecision)) }
+        }
     }
 
     private mutating func undrain(_ node: NodeID, _ map: ShardMap) -> ClusterReply {

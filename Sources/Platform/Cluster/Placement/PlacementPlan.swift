@@ -58,6 +58,11 @@ package struct PlacementPlan {
     /// Whether the plan puts some group into more zones.
     var reducesCrowding: Bool { changes.contains { crowding($0.to) < crowding($0.from) } }
 
+    /// Whether the plan puts one of this node's groups into fewer zones.
+    func crowdsGroup(of node: NodeID) -> Bool {
+        changes.contains { $0.from.contains(node) && crowding($0.to) > crowding($0.from) }
+    }
+
     // MARK: Counts
 
     private mutating func count() {
