@@ -171,7 +171,7 @@ let package = Package(
         library(
             "Client", "OperatorCommands",
             [
-                "APIClient", "Primitives", "NodeLog", "NodeIO", "Cryptography", "JSONDocuments", "TextFiles",
+                "APIClient", "Primitives", "NodeLog", "NodeIO", "ServerRuntime", "JSONDocuments", "TextFiles",
                 "YAMLDocuments", "ConfigurationBatches", "ChildProcesses", "TableFiles", nio, nioPosix, arguments, yams,
             ]),
         library("Client", "TandemSDK", ["APIClient", "JSONDocuments", nio, nioPosix]),
@@ -184,7 +184,7 @@ let package = Package(
         library("Lab", "Simulation", ["ContactCentre", "Linearizability"]),
         program(
             "Lab", "tandem-lab",
-            ["Simulation", "Scenarios", "APIClient", "History", "NodeIO", nio, nioPosix, arguments]),
+            ["Simulation", "Scenarios", "APIClient", "History", "NodeIO", "ServerRuntime", nio, nioPosix, arguments]),
 
         system("Apps/Libraries", "CPostgres", pkgConfig: "libpq", apt: "libpq-dev"),
         system("Apps/Libraries", "CArgon2", pkgConfig: "libargon2", apt: "libargon2-dev"),

@@ -90,7 +90,7 @@ enum ImportTable {
             5,
             "Primitives NodeLog NodeIO Cryptography APIClient NIOCore NIOPosix ArgumentParser Yams Foundation Glibc "
                 + "Synchronization JSONDocuments TextFiles YAMLDocuments ConfigurationBatches ChildProcesses "
-                + "TableFiles Tables"),
+                + "ServerRuntime TableFiles Tables"),
         "tandemctl": Row(6, "OperatorCommands"),
         "TandemSDK": Row(5, "APIClient JSONDocuments NIOCore NIOPosix Foundation Synchronization"),
         "TandemMessenger": Row(0, "Foundation FoundationNetworking"),
@@ -316,7 +316,7 @@ enum ImportTable {
         "tandem-lab": Row(
             6,
             "Primitives NodeLog Routing Cluster NodeIO Simulation Scenarios JSONDocuments APIClient History Linearizability NIOCore NIOPosix "
-                + "ArgumentParser Foundation Glibc Synchronization Tables"
+                + "ArgumentParser Foundation Glibc ServerRuntime Synchronization Tables"
         ),
     ]
 

@@ -1,4 +1,6 @@
 import APIClient
+import Glibc
+import ServerRuntime
 
 /// The exit codes of every command.
 package enum ExitStatus: Int32, Sendable {
@@ -9,6 +11,12 @@ package enum ExitStatus: Int32, Sendable {
     case notReachable = 3
     /// No response in time. The operation may still be running.
     case timedOut = 4
+
+    /// Ends the process, whose other threads may still be connecting.
+    func exit() -> Never {
+        ExitHandlers.skip()
+        Glibc.exit(rawValue)
+    }
 }
 
 /// Ends a command: what happened, whether anything changed, and what to do next.

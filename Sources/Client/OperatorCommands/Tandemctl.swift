@@ -1,5 +1,4 @@
 public import ArgumentParser
-import Foundation
 
 /// The command line for operators of a cluster.
 public struct Tandemctl: AsyncParsableCommand {
@@ -22,7 +21,7 @@ public struct Tandemctl: AsyncParsableCommand {
 
     public init() {}
 
-    /// Runs the command that the arguments name. If it fails, exits with an ``ExitStatus`` other than 0.
+    /// Runs the command that the arguments name. Then exits with its ``ExitStatus``.
     public static func main() async {
         do {
             var command = try parseAsRoot(ServerOptions.movedAfterCommand(Array(CommandLine.arguments.dropFirst())))
@@ -31,14 +30,16 @@ public struct Tandemctl: AsyncParsableCommand {
             } else {
                 try command.run()
             }
+            ExitStatus.done.exit()
         } catch let failure as CommandFailure {
             Console.complain(failure.text)
-            Foundation.exit(failure.code.rawValue)
+            failure.code.exit()
         } catch {
             let code = exitCode(for: error)
             if code.isSuccess { exit(withError: error) }  // --help and the like, on standard output
             Console.complain(fullMessage(for: error))
-            Foundation.exit(code == .validationFailure ? ExitStatus.usage.rawValue : ExitStatus.failed.rawValue)
+            let status: ExitStatus = code == .validationFailure ? .usage : .failed
+            status.exit()
         }
     }
 }

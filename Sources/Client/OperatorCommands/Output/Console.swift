@@ -17,7 +17,7 @@ enum Console {
     static func say(_ text: String) {
         do { try FileHandle.standardOutput.write(contentsOf: Data((text + "\n").utf8)) } catch {
             // The reader has closed the pipe (`| head`), so the remaining output is not needed.
-            Foundation.exit(ExitStatus.done.rawValue)
+            ExitStatus.done.exit()
         }
     }
 
@@ -31,7 +31,7 @@ enum Console {
 
     private static func steer(_ text: String) {
         do { try FileHandle.standardOutput.write(contentsOf: Data(text.utf8)) } catch {
-            Foundation.exit(ExitStatus.done.rawValue)
+            ExitStatus.done.exit()
         }
     }
 

@@ -3,6 +3,7 @@ import Foundation
 import History
 import NIOCore
 import NIOPosix
+import ServerRuntime
 public import Tables
 
 /// `tandem-lab demo`: runs the sample centre against a running cluster.
@@ -63,6 +64,7 @@ struct Demo: AsyncParsableCommand {
     }
 
     func run() async throws {
+        defer { ExitHandlers.skip() }
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let summary: DemoSummary
         do {
