@@ -14,7 +14,7 @@ package final class Database: SQLExecutor {
     /// A statement that times out also fails the callers that have waited this long.
     private static let longWait = Duration.seconds(5)
     /// Longer than a failover.
-    private static let retryLimit = Duration.seconds(60)
+    package static let retryLimit = Duration.seconds(60)
     private static let recoveryPeriod = Duration.seconds(4)
 
     /// A pool opens this many connections without its `growthDelay`.
@@ -101,10 +101,13 @@ package final class Database: SQLExecutor {
 
     package func releaseLock(_ name: String) async { await control.releaseLock(name) }
 
-    /// Repeats an idempotent write while the database is unavailable, for up to a minute or until cancellation.
+    /// Repeats an idempotent write while the database is unavailable, up to a time limit or until cancellation.
     /// It records an outside effect that would otherwise be repeated.
-    package func retrying<Result>(_ write: () async throws -> Result) async throws -> Result {
-        let deadline = ContinuousClock.now + Self.retryLimit
+    package func retrying<Result>(
+        for limit: Duration = retryLimit, _ write: () async throws -> Result
+    ) async throws -> Result {
+        // A transaction that has lost its connection cannot continue.
+        let deadline = ContinuousClock.now + (Self.enclosing == nil ? limit : .zero)
         var pause = RetryPause()
         while true {
             do {

@@ -13,6 +13,7 @@ from support.retention import count, run_job
 from support.waiting import until_equal
 
 stack = own_stack(test_clock=True)
+UNAVAILABLE = "53200"
 
 
 class NewSecret:
@@ -83,6 +84,26 @@ def test_a_request_that_failed_midway_is_not_run_again(stack, centre):
 
     assert "may have taken effect" in refused(request.send(), 409)["detail"]
     assert request.count() == 0
+
+
+def test_a_repetition_does_not_run_while_its_key_cannot_be_looked_up(stack, centre):
+    request = NewSecret(centre)
+    first = request.send()
+
+    with refusing(stack, "INSERT ON request_keys", "true", UNAVAILABLE):
+        refused(request.send(), 503)
+
+    assert (request.send().json(), request.count()) == (first.json(), 1)
+
+
+def test_a_repetition_gets_a_response_that_had_to_wait_for_the_database(stack, centre):
+    request = NewSecret(centre)
+    with ThreadPoolExecutor() as pool:
+        with refusing(stack, "UPDATE ON request_keys", "true", UNAVAILABLE):
+            first = pool.submit(request.send, api=stack.api("admin"))
+            until_equal(request.count, 1)
+
+        assert (request.send().json(), request.count()) == (first.result().json(), 1)
 
 
 def test_a_repetition_may_be_compressed(centre):

@@ -15,14 +15,19 @@ extension Call {
     package var idempotencyKey: String? { request.headers[.idempotencyKey] }
 
     /// Runs a handler at most once for the request's `Idempotency-Key`, and gives a repetition the first response.
-    func once(for user: Principal, _ handler: () async throws -> Response) async throws -> Response {
+    /// - Parameter runsInOutage: runs the handler also while the key cannot be looked up.
+    func once(
+        for user: Principal, runsInOutage: Bool, _ handler: () async throws -> Response
+    ) async throws -> Response {
         guard let key = idempotencyKey else { return try await handler() }
         let log = RequestLog(key: key, user: user.id, path: request.uri.path, services)
         let deadline = ContinuousClock.now + Self.firstRequestWait
         while ContinuousClock.now < deadline {
             switch try await claim(log) {
-            // Calls go on without the database. A route that needs it fails by itself.
-            case nil: return try await handler()
+            case nil:
+                // The database can be back before the handler writes, and the request can be a repetition.
+                guard runsInOutage else { throw DatabaseError.unavailable("a key cannot be looked up") }
+                return try await handler()
             case .claimed: return try await run(handler, recordingIn: log)
             case .finished(let outcome): return try await replay(outcome)
             case .running: try await Task.sleep(for: Self.firstRequestPoll)

@@ -32,6 +32,9 @@ enum RepeatableRoutes {
 
     private static let paths = Set("\(harmless) \(resuming)".split(whereSeparator: \.isWhitespace).map(String.init))
 
+    /// Whether a route of the log works without the database, and so without the log: calls must go on.
+    static func runsInOutage(_ path: String) -> Bool { path.hasPrefix("/phone/") }
+
     /// A case system names its request in the path, and each change of one can be repeated.
     static func contains(_ path: String) -> Bool {
         paths.contains(path) || path.hasPrefix("/case-systems/{id}/requests/")

@@ -29,6 +29,8 @@ struct RequestLog: Sendable {
         """
     static let expiry = ExpiryRule(table, fixedDays: 1, heldBy: []) { "time < \($0)" }
     private static let lifetime: TimeInterval = 86_400
+    /// How long a response waits for the database. Without it, the request counts as running until its key expires.
+    private static let writeLimit = Duration.seconds(3_600)
 
     private let services: Services
     private let owner: String
@@ -71,6 +73,6 @@ struct RequestLog: Sendable {
     }
 
     private func write(_ sql: SQL) async throws {
-        _ = try await services.database.retrying { try await services.database.query(sql) }
+        _ = try await services.database.retrying(for: Self.writeLimit) { try await services.database.query(sql) }
     }
 }
