@@ -4,7 +4,7 @@ public import Primitives
 public struct ErasureParticipant: Sendable, Equatable, WireValue {  // wire: since=24
     public static let limit = 16
     /// The id under which every release of the applications registers.
-    static let applications = "tandem-apps"
+    package static let applications = "tandem-apps"
 
     public let id: String
     /// The subject of the token that registered it. Only this subject can confirm.

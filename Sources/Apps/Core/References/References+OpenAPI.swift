@@ -1,4 +1,5 @@
 import AppCore
+import ConfigurationBatches
 import Hummingbird
 import JSONDocuments
 
@@ -7,7 +8,7 @@ extension References {
         RequestGuard.clusterBatch, ["app-configuration", "apply"], ["history", "{id}", "restore"],
     ]
     private static let modeHeader: JSONValue = [
-        "name": .text(RequestGuard.header.description), "in": "header", "required": false,
+        "name": .text(ReferencesHeader.name.description), "in": "header", "required": false,
         "description": "force makes a change that breaks documents. strict lists them in every such refusal.",
         "schema": ["type": "string", "enum": .list(RequestGuard.modes.keys.sorted().map(JSONValue.text))],
     ]

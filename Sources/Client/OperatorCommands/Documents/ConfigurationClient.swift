@@ -109,7 +109,8 @@ struct ConfigurationClient: Sendable {
         func attempt() async throws -> APIResponse {
             try await server.send(
                 body == nil ? "GET" : "POST", target, body: body,
-                headers: isStrict ? [("Tandem-References", "strict")] : [], repeatedBy: ContinuousClock()
+                headers: isStrict ? [(ReferencesHeader.name.description, "strict")] : [],
+                repeatedBy: ContinuousClock()
             ) {
                 mayHaveWritten = writes
             }

@@ -48,7 +48,15 @@ struct ApplyPlan {
         // Removals come first, so that a merged document does not bring back a deleted member.
         let removals: [Item] = all.filter { $0.entry.document == nil }
         for var item in removals + all.filter({ $0.entry.document != nil }) {
-            do { try await stage(&item) } catch { item.errors += try Self.mistakes(error) }
+            do {
+                try await stage(&item)
+                if let change = item.change {
+                    let isForced = request.isForced || batch.isForced
+                    try await services.requireCheckedReferences(of: change, in: before, isForced: isForced)
+                }
+            } catch {
+                item.errors += try Self.mistakes(error)
+            }
             items.append(item)
         }
         checkReferences()

@@ -133,6 +133,7 @@ struct ConfigurationKind: Sendable {
         let expected = try request.expectedVersion(current: find(centre, id)?.version)
         try authorize(what, centre, request.principal)
         try checkChange(what, centre, services)
+        try await services.requireCheckedReferences(of: what, in: centre, isForced: request.isForced)
         let reply = try await services.change(what, expected: expected, by: request)
         guard case .stored(let version, let created) = reply else { throw Problem(reply, missing: missing(id)) }
         centre.apply(CentreChange(version: version, what: what), at: services.now)
@@ -149,6 +150,7 @@ struct ConfigurationKind: Sendable {
         let entry = try entry(request, centre)
         try authorize(removal(id), centre, request.principal)
         let expected = try request.expectedVersion(current: entry.version)
+        try await services.requireCheckedReferences(of: removal(id), in: centre, isForced: request.isForced)
         let command = CentreCommand.put(removal(id), expected: expected)
         func carryOut() async throws {
             try requireRemoved(try await services.change(removal(id), expected: expected, by: request), id)

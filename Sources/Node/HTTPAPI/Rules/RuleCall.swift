@@ -109,12 +109,18 @@ struct RuleCall {
 
     /// - Parameter draft: the record's draft, if the caller has read it.
     mutating func commit(_ record: RuleRecord, draft: RuleDocument? = nil) async throws -> APIAnswer {
+        try await requireCheckedReferences(of: record)
         let draft = if let draft { draft } else { try await editor.document(record.draft.content, of: id) }
         let reply = try await editor.commit(record, as: id)
         guard case .stored(let version, let isNew) = reply else { throw Problem(reply, missing: .notFound(title)) }
         editor.centre.apply(CentreChange(version: version, what: .rules(id, record)), at: services.now)
         try await services.awaitConfiguration(version: version)
         return try answer(draft: draft, isNew: isNew)
+    }
+
+    /// - Parameter record: nil for a deletion.
+    func requireCheckedReferences(of record: RuleRecord?) async throws {
+        try await services.requireCheckedReferences(of: .rules(id, record), in: centre, isForced: request.isForced)
     }
 
     func answer(draft: RuleDocument, isNew: Bool = false) throws -> APIAnswer {

@@ -98,6 +98,7 @@ struct RuleRoutes {
 
     private static func delete(_ call: inout RuleCall) async throws -> APIAnswer {
         _ = try call.authorizeChange()
+        try await call.requireCheckedReferences(of: nil)
         try ConfigurationKind(call.id.kind).requireRemoved(await call.editor.commit(nil, as: call.id), call.id.key)
         try await Problem.afterChange {
             try await call.services.awaitConfiguration(version: call.services.centre().version)

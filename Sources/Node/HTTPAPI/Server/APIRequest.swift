@@ -19,6 +19,8 @@ struct APIRequest: Sendable {
     let ifMatch: String?
     let ifNoneMatch: String?
     let lastEventID: String?
+    /// Whether the caller has checked what a change of configuration breaks, or accepts it.
+    let isForced: Bool
     /// The trace context of its calls; empty unless the caller wants the request to be traced.
     let trace: TraceContext
     /// The connection, for long-lived responses.

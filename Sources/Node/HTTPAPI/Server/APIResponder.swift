@@ -1,4 +1,5 @@
 import Cluster
+import ConfigurationBatches
 import HTTPServing
 import HTTPTypes
 import HummingbirdCore
@@ -23,6 +24,7 @@ struct APIResponder {
     private static let traceStateField = HTTPField.Name("tracestate")
     private static let keyField = HTTPField.Name("Idempotency-Key")
     private static let lastEventField = HTTPField.Name("Last-Event-ID")
+    private static let referencesField = HTTPField.Name(ReferencesHeader.name.description)
     private static let positionField = HTTPField.Name(WritePositions.header)
 
     private let table: RouteTable
@@ -156,7 +158,7 @@ struct APIResponder {
             method: route.method, path: String(path(request)), parameters: admitted.parameters, query: query,
             principal: principal, body: body, bodyHash: hash, idempotencyKey: key, ifMatch: headers[.ifMatch],
             ifNoneMatch: headers[.ifNoneMatch], lastEventID: headers.value(Self.lastEventField),
-            trace: trace.ofCalls,
+            isForced: headers.value(Self.referencesField) == ReferencesHeader.force, trace: trace.ofCalls,
             connection: .init(
                 requestBody: request.body, peerAddress: { channel.remoteAddress?.ipAddress },
                 close: { channel.close(promise: nil) },

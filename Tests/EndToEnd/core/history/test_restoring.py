@@ -71,7 +71,7 @@ def test_a_queue_that_was_deleted_on_a_node_comes_back_with_the_members_that_rem
     queue = centre.queue()
     ann, ben = (centre.create("agents", name, division=centre.division) for name in ("Ann", "Ben"))
     admin.put(f"/queues/{queue}/members", {"items": [{"agent": ann, "ring": 2}, {"agent": ben}]})
-    Api(stack.node_urls["n1"], stack.token("admin")).delete(f"/queues/{queue}")
+    Api(stack.node_urls["n1"], stack.token("admin")).force("DELETE", f"/queues/{queue}")
     admin.delete(f"/agents/{ben}")
     entry = deletion(admin, "queues", queue)
 
@@ -105,7 +105,7 @@ def test_a_table_comes_back_with_its_rows_versions_and_draft(stack, centre, admi
         has_rows = "encode(document, 'escape') ~ 'Gold|Silver|Tin'"
         copies = f"SELECT count(*) FROM rule_copies WHERE id = '{table.id}' AND {has_rows}"
         until_equal(lambda: sql(stack, copies), ["3"])
-        Api(stack.node_urls["n1"], stack.token("admin")).delete(table.path)
+        Api(stack.node_urls["n1"], stack.token("admin")).force("DELETE", table.path)
     elif way == "route":
         admin.delete(table.path)
     else:

@@ -16,7 +16,7 @@ def test_a_queue_deleted_on_a_node_breaks_its_table_and_flow_until_it_is_back(st
     routing = Routing(centre)
     missing = f"returns the queue “{routing.gold}”, which does not exist."
 
-    Api(stack.node_urls["n1"], stack.token("admin")).delete(f"/queues/{routing.gold}")
+    Api(stack.node_urls["n1"], stack.token("admin")).force("DELETE", f"/queues/{routing.gold}")
 
     cause = f"It uses the decision table “Levels”, which {missing}"
     expect_alerts(

@@ -1,3 +1,4 @@
+import ConfigurationBatches
 import Cryptography
 import Foundation
 import Logging
@@ -19,10 +20,15 @@ package struct ClusterGateway: Sendable {
     private let bearers: BearerTokens
     private let clock: AppClock
     private let tokens = ExpiringCache<Principal, String>(lifetime: tokenReuse, capacity: 50_000)
+    private let floor = ExpiringCache<Bool, Int>(lifetime: 5, capacity: 1)
 
     init(_ settings: Settings, clock: AppClock, logger: Logger) throws {
         var nodes = TandemClient(servers: settings.cluster.nodes, authorityFile: settings.cluster.authority)
-        nodes.contextHeaders = Trace.headers
+        // The applications check the references of a change themselves.
+        nodes.contextHeaders = { method, target in
+            Trace.headers(method: method, target: target)
+                + (method == "GET" ? [] : [(ReferencesHeader.name.description, ReferencesHeader.force)])
+        }
         self.nodes = nodes
         self.clock = clock
         do {
@@ -52,6 +58,16 @@ package struct ClusterGateway: Sendable {
     }
 
     func client(token: String?) -> TandemClient { nodes.authorized { token } }
+
+    /// Whether the version floor is below this release's. Instances of the previous release may then still run, so
+    /// store nothing that they cannot read.
+    package func isUpgrading() async throws -> Bool {
+        let reader = Principal(id: "apps:floor", name: "floor", clusterRoles: [.admin], divisions: [], permissions: [])
+        let current = try await floor.value(for: true, now: clock.now) {
+            try await client(for: reader).versionFloor().floor
+        }
+        return current < Int(FormatVersion.newest.floor)
+    }
 
     func isReady() async throws -> Bool { try await nodes.send("GET", "/readyz").status == 200 }
 

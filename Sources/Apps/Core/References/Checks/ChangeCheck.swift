@@ -3,8 +3,6 @@ import JSONDocuments
 
 /// Finds what a change breaks: call `begin` before it is written, and `finish` when it is written or assumed.
 struct ChangeCheck {
-    /// The most documents that are inspected for a change. ``BreakageWatch`` finds the faults of the others afterwards.
-    private static let inspectionLimit = 500
     private static let listLimit = 50
     private static let sentenceLimit = 3
 
@@ -40,7 +38,7 @@ struct ChangeCheck {
         let dependents = try await graph.dependents(of: Set(edited)).filter { deleted[$0] == nil }
         earlierFaults = try await services.assuming([]) {
             var faults: [(name: String, keys: Set<String>)] = []
-            for document in try await graph.outlines(dependents.prefix(Self.inspectionLimit)) {
+            for document in try await graph.outlines(dependents) {
                 let keys = try await inspection.faults(of: document).map(\.key)
                 faults.append((document.name, Set(keys)))
             }

@@ -7,10 +7,9 @@ import TandemSDK
 /// Applies ``ChangeCheck`` to a request that changes or deletes one document, in either plane, and to a batch
 /// for the cluster alone.
 struct RequestGuard {
-    static let header: StaticString = "Tandem-References"
     static let namesHeader: StaticString = "Tandem-Broken"
     static let countHeader: StaticString = "Tandem-Broken-Count"
-    static let modes: [String: ChangeMode] = ["force": .force, "strict": .strict]
+    static let modes: [String: ChangeMode] = [ReferencesHeader.force: .force, "strict": .strict]
     static let clusterBatch = ["configuration", "apply"]
     private static let publishing = ["publish", "rollback"]
     /// The most names in the header of a response.
@@ -26,7 +25,7 @@ struct RequestGuard {
     static func run(
         _ call: Call, at segments: [String], forwarding body: [UInt8]?, _ perform: () async throws -> Response
     ) async throws -> Response {
-        let handling = call.request.headers[.named(header)]
+        let handling = call.request.headers[.named(ReferencesHeader.name)]
         guard let mode = handling == nil ? .standard : modes[handling ?? ""] else {
             throw Problem.malformed("The header Tandem-References must be force, strict or absent.")
         }
