@@ -106,3 +106,25 @@ def test_an_old_instance_obeys_a_list_and_finishes_a_campaign_that_a_new_one_has
         assert [sent.to for sent in smsc.sent()] == [lea]
         new.launch()
         new.wait_until_ready()
+
+
+def test_a_new_instance_stores_only_campaigns_and_results_that_an_old_one_can_read(mixed):
+    _, old, _, centre = mixed
+    with Smsc(centre) as smsc, Outbound(centre) as outbound:
+        lea, queue = smsc.new_customer(), centre.queue()
+        contacts = outbound.contact_list([lea, lea])
+
+        calling = outbound.calling(contacts, "progressive", {"detectsMachines": None}, queue=queue)
+
+        at_old = Api(old.url, centre.stack.token("admin"))
+        assert Campaign(at_old, calling.id).status()["state"] == "off"
+        known = at_old.get("/openapi.json")["components"]["schemas"]["CampaignContact"]["properties"]["reason"]
+        # It would write to both contacts.
+        old.kill()
+
+        reasons = (
+            outbound.messaging(contacts, smsc.connect(queue), "Sale").start().wait_complete()["contacts"]["reasons"]
+        )
+
+        assert (reasons.get("filtered"), [sent.to for sent in smsc.sent()]) == (1, [lea])
+        assert all(repr(reason) in str(known) for reason in reasons)

@@ -162,6 +162,9 @@ struct Mailbox: ChannelAccount {
     }
 
     func prepare(_ text: inout String, _ options: inout ReplyOptions, _ context: ChannelContext) async throws {
+        if let mail = options.mail, mail.action == nil, try await context.services.cluster.isUpgrading() {
+            options.mail?.action = mail.to == nil ? .replyAll : .reply
+        }
         guard let written = options.mail?.html else { return }
         guard let html = try await SafeHTML.read(written, keepsLayout: false) else {
             throw Problem.invalid("/options/mail/html", SafeHTML.tooComplex)

@@ -37,6 +37,7 @@ package struct CampaignStores: Sendable {
         var gate = try await gate(on: campaign.channel, lists: ListScope(of: campaign), times: campaign.callableTimes)
         if campaign.channel != .email, campaign.anyHour != true { gate.times = gate.times ?? .daytime }
         if campaign.allowsDuplicates != true { gate.duplicates = campaign.alwaysRunning ? .skippedForADay : .skipped }
+        gate.isUpgrading = { [cluster = services.cluster] in try await cluster.isUpgrading() }
         gate.filter = try campaign.filter.map(CELExpression.init)
         gate.campaign = id
         gate.consentPurpose = campaign.consentPurpose

@@ -44,7 +44,7 @@ package struct BotSession: APIModel {
             "likelyIntents": FieldRule(note: "The labels of the intents that the last request may have meant."),
             "articles": FieldRule(note: "The titles of the latest articles that the bot has answered from."),
         ]
-        let cause: DialogTurn.HandOverCause?
+        var cause: DialogTurn.HandOverCause?
         let likelyIntents: [String]
         let articles: [String]
 

@@ -107,7 +107,9 @@ package struct SessionStore: Sendable {
     func record(_ turn: DialogTurn, by bot: Bot, of request: BotRequest, _ caller: BotCaller) async throws {
         let tasks = (turn.dialog.past + turn.dialog.open).map { BotSession.BotTask($0, of: bot) }
         let json = try tasks.jsonText()
-        let context = try BotSession.BotContext(turn, of: bot).jsonText()
+        var handOver = BotSession.BotContext(turn, of: bot)
+        if handOver.cause == .valueRefused, try await services.cluster.isUpgrading() { handOver.cause = .valueUnknown }
+        let context = try handOver.jsonText()
         let isUnclear = turn.result == .unmatched || turn.result == .askedBack
         let unmatched = isUnclear ? Words.cleaned(turn.masked, limit: Self.sentenceLimit) : nil
         let isWaiting = turn.reply.outcome == .question && turn.dialog.question != .anythingElse

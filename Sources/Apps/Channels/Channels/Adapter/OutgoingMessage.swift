@@ -138,7 +138,7 @@ package struct ReplyOptions: APIModel {
                 note: "Is sanitized, and replaces the text. A picture's address is cid: and the id of one of the files."
             ),
         ]
-        package let action: Action?
+        package var action: Action?
         package let to: [String]?
         package let cc: [String]?
         package let bcc: [String]?

@@ -32,6 +32,8 @@ package protocol ConfigurationKind: APIModel {
     var secretDestination: [String] { get }
     /// The pointers of the values that the ``PreviousRelease`` cannot read.
     var newValues: [String] { get }
+    /// Returns the document as it is stored while ``ClusterGateway/isUpgrading()``, or nil if that is the same.
+    func forPreviousRelease(_ document: JSONValue) -> JSONValue?
     /// Checks the id under which a document is saved.
     static func problems(ofID id: String) -> [FieldProblem]
     /// Checks references to other things when the document is saved, and again when one of them changes.
@@ -62,6 +64,7 @@ extension ConfigurationKind {
     package var division: String? { nil }
     package var secretDestination: [String] { [] }
     package var newValues: [String] { [] }
+    package func forPreviousRelease(_ document: JSONValue) -> JSONValue? { nil }
     package static func problems(ofID id: String) -> [FieldProblem] { [] }
     package func problems(checkedWith services: Services) async throws -> [FieldProblem] { [] }
     package func typeProblems(_ services: Services) async throws -> [FieldProblem] { [] }

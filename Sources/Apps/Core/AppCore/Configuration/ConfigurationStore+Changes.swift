@@ -16,6 +16,9 @@ extension ConfigurationStore {
         let problems = Kind.problems(ofID: id) + errors
         guard problems.isEmpty else { throw Problem.invalid(problems) }
         try await PreviousRelease.refuse(document.newValues, services)
+        if let readable = document.forPreviousRelease(body), try await services.cluster.isUpgrading() {
+            body = readable
+        }
         return (schema.fillingDefaults(body), document.division, warnings)
     }
 

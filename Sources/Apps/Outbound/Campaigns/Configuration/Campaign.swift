@@ -134,6 +134,12 @@ package struct Campaign: ConfigurationKind {
         return isUsed.filter(\.value).map(\.key)
     }
 
+    package func forPreviousRelease(_ document: JSONValue) -> JSONValue? {
+        guard let dialing, dialing.detectsMachines == nil else { return nil }
+        let stated = document["dialing"]?.setting("detectsMachines", to: .flag(dialing.machineAction != nil))
+        return document.setting("dialing", to: stated)
+    }
+
     package func problems() -> [FieldProblem] {
         var problems = TimeZone.problems(ofName: schedule.timeZone, at: "/schedule/timeZone")
         if (dialing == nil) == (messaging == nil) {

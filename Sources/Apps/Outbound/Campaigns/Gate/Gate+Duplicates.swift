@@ -45,11 +45,13 @@ extension Gate {
                     SELECT coalesce(saved_at, \(now)) - interval '24 hours' FROM contacts WHERE id = given.contact))
             GROUP BY given.contact
             """)
+        guard !rows.isEmpty else { return [:] }
+        let reason: AttemptResult = try await isUpgrading() ? .filtered : .duplicate
         var verdicts: [String: Verdict] = [:]
         for row in rows {
             verdicts[Candidate.blockKey(of: try row.get("contact"))] =
                 try row.get("is_placed")
-                ? .skip(.duplicate, "The campaign has tried this person as another contact.") : Self.waitingForTwin(now)
+                ? .skip(reason, "The campaign has tried this person as another contact.") : Self.waitingForTwin(now)
         }
         return verdicts
     }

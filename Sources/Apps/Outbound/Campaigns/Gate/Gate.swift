@@ -102,6 +102,8 @@ package struct Gate: Sendable {
     var consentPurpose: String?
     var lists: ListScope?
     var duplicates = Duplicates.allowed
+    /// See ``ClusterGateway/isUpgrading()``.
+    var isUpgrading: @Sendable () async throws -> Bool = { false }
     var filter: CELExpression?
     var rules: [CampaignRuleSet.Compiled] = []
 
