@@ -48,6 +48,31 @@ import Testing
         #expect(TupleRule.suspensions(in: ProjectFile("Planted.swift", planted)).map(\.line) == [1, 2])
     }
 
+    @Test func `periodic work of the applications is declared to the scheduler`() {
+        let files = Self.project.sources.filter { $0.path.hasPrefix("Sources/Apps/") }
+        let loops = Self.findings(files, LoopRule.ownLoops)
+        let findings =
+            loops.filter { !LoopRule.exceptions.contains(where: $0.path.hasSuffix) }
+            + Self.findings(files, LoopRule.ownRecurrences)
+        #expect(findings.isEmpty, "\(findings.report)")
+        #expect(LoopRule.exceptions.filter { name in !loops.contains { $0.path.hasSuffix(name) } } == [])
+        let planted = ProjectFile(
+            "Planted.swift",
+            """
+            while (try? await Task.sleep(for: pause)) != nil { work() }
+            while !Task.isCancelled {
+                if isIdle {
+                    try await Task.sleep(for: pause)
+                }
+            }
+            while .now < deadline { try await Task.sleep(for: pause) }
+            try await Task.sleep(for: limit)
+            return .again(at: services.now + Self.interval)
+            """)
+        #expect(LoopRule.ownLoops(in: planted).map(\.line) == [1, 4])
+        #expect(LoopRule.ownRecurrences(in: planted).map(\.line) == [9])
+    }
+
     @Test func `every unchecked Sendable has its proof beside it`() {
         let findings = Self.findings(Self.project.swift.filter { !isOwn($0) }, CodeRules.unproven)
         #expect(findings.isEmpty, "\(findings.report)")

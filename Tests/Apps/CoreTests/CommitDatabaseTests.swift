@@ -1,3 +1,4 @@
+import AppCore
 import AppsTestSupport
 import Database
 import Logging
@@ -123,7 +124,8 @@ import Testing
     }
 
     private func withMonitor(of database: Database, _ body: () async throws -> Void) async throws {
-        async let _: Void = DatabaseMonitor(database, logger: Logger(label: "") { _ in SwiftLogNoOpLogHandler() }).run()
+        let monitor = DatabaseMonitor(database, logger: Logger(label: "") { _ in SwiftLogNoOpLogHandler() })
+        async let _: Void = monitor.run(on: .silent())
         try await database.retrying { try await database.fence() }
         try await body()
     }

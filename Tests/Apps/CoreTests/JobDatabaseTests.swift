@@ -2,7 +2,6 @@ import AppCore
 import AppsTestSupport
 import Database
 import Foundation
-import Logging
 import Synchronization
 import Testing
 
@@ -15,7 +14,7 @@ import Testing
         try await withPostgres { database in
             try await Migrations.apply(
                 [Migrations(feature: "jobs", [JobQueue.schema, JobQueue.tracing])], to: database)
-            try await body(JobQueue(database: database, clock: clock), database)
+            try await body(JobQueue(database: database, clock: clock) { _, _ in }, database)
         }
     }
 
@@ -39,6 +38,32 @@ import Testing
         }
     }
 
+    @Test func `jobs are announced once for each kind, and only after their commit`() async throws {
+        try await withQueue { _, database in
+            let announced = Mutex<[String]>([])
+            let queue = JobQueue(database: database, clock: clock) { kind, _ in announced.withLock { $0.append(kind) } }
+            try? await database.transaction { transaction in
+                try await queue.schedule("undone", key: "a", at: clock.now, in: transaction)
+                throw Failure()
+            }
+            try await database.enclosingTransaction { transaction in
+                try await queue.schedule("send", keys: ["a", "b"], at: clock.now, in: transaction)
+                try await queue.schedule("send", key: "c", at: clock.now)
+                #expect(announced.withLock { $0 } == [])
+            }
+            try await queue.schedule("alone", key: "a", at: clock.now)
+            #expect(announced.withLock { $0 } == ["send", "alone"])
+        }
+    }
+
+    @Test func `a recurring job runs again after its interval, also if it keeps failing`() {
+        let (kind, now) = (JobKind("a", every: 30) { _ in .recur }, Date(timeIntervalSince1970: 0))
+        #expect(kind.nextRun(after: .recur, endedAt: now) == now + 30)
+        #expect(kind.nextRun(after: .done, endedAt: now) == nil)
+        let pauses = [1, 5_000].map { kind.afterFailure(attempt: $0, now: now, jitter: 0) }
+        #expect(pauses == [2, 30].map { .retry(at: now + $0) })
+    }
+
     @Test func `jobs are claimed once, when due, and in order within a conversation`() async throws {
         try await withQueue { queue, _ in
             func claim() async throws -> [Job] { try await queue.claim(kinds: ["send"], limit: 100) }
@@ -56,19 +81,19 @@ import Testing
             clock.move(toOffset: JobQueue.lease + 1)
             let again = try #require(try await claim().first)
             #expect(again.key == "first" && again.attempt == 2)
-            try await queue.finish(stale[0], .done)
+            try await queue.finish(stale[0])
             #expect(try await claim().isEmpty)
-            try await queue.finish(again, .done)
+            try await queue.finish(again)
             let second = try #require(try await claim().first)
             #expect(second.key == "second")
-            try await queue.finish(second, .done)
+            try await queue.finish(second)
 
             // A timer that is scheduled again while it runs is not lost.
             clock.move(toOffset: 5_001)
             let timer = try #require(try await claim().first)
             try await queue.schedule("send", key: "timer", at: clock.now)
-            try await queue.finish(timer, .done)
-            try await queue.finish(try #require(try await claim().first), .again(at: clock.now + 1_000))
+            try await queue.finish(timer)
+            try await queue.finish(try #require(try await claim().first), next: clock.now + 1_000)
             #expect(try await claim().isEmpty)
             clock.move(toOffset: 6_500)
             #expect(try await claim().map(\.key) == ["timer"])
@@ -87,9 +112,7 @@ import Testing
             let kinds = [
                 JobKind("webhook", .atLeastOnce(attempts: 3), run: fail), JobKind("dial", .atMostOnce, run: fail),
             ]
-            let worker = JobWorker(
-                queue: queue, kinds: kinds,
-                failures: FailureLog(logger: Logger(label: "") { _ in SwiftLogNoOpLogHandler() }))
+            let worker = JobWorker(queue: queue, kinds: kinds, scheduler: .silent())
             try await queue.schedule("dial", key: "a", at: clock.now)
             #expect(try await queue.claim(kinds: ["dial"], limit: 1).count == 1)
             try await queue.schedule("webhook", key: "b", at: clock.now)
@@ -110,7 +133,7 @@ import Testing
                 try await Task.sleep(for: .seconds(800))
                 return .done
             }
-            let worker = JobWorker(queue: queue, kinds: [kind], failures: FailureLog(logger: Logger(label: "test")))
+            let worker = JobWorker(queue: queue, kinds: [kind], scheduler: .silent())
             try await queue.schedule("export", key: "a", at: clock.now)
             let job = try #require(try await queue.claim(kinds: ["export"], limit: 1).first)
             async let run: Void = worker.perform(job)
@@ -126,7 +149,7 @@ import Testing
                 return try await queue.claim(kinds: ["export"], limit: 1)
             }
             await run
-            try await queue.finish(#require(taken.first), .done)
+            try await queue.finish(#require(taken.first))
             #expect(try await queue.counts()["pending"] == 0)
         }
     }

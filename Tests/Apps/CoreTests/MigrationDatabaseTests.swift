@@ -1,3 +1,4 @@
+import AppCore
 import AppsTestSupport
 import Database
 import Logging
@@ -26,7 +27,7 @@ import Testing
 
     @Test func `a large table is indexed beside its writers, also after an interrupted build`() async throws {
         try await withPostgres { database in
-            async let _: Void = DatabaseMonitor(database, logger: Logger(label: "test")).run()
+            async let _: Void = DatabaseMonitor(database, logger: Logger(label: "test")).run(on: .silent())
             try await Migrations.apply([Migrations(feature: "f", [Self.tables])], to: database)
             try await database.query("INSERT INTO a SELECT generate_series(1, 150000)")
             let indexes = ["a", "b"].map { "CREATE INDEX CONCURRENTLY IF NOT EXISTS \($0)_n ON \($0) (n)" }

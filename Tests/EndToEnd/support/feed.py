@@ -6,6 +6,7 @@ import subprocess
 from collections.abc import Callable, Iterable, Iterator
 
 from support.api import Api
+from support.settling import hurry
 from support.stack import Stack
 from support.waiting import until_equal
 
@@ -36,6 +37,7 @@ def sql(stack: Stack, statement: str) -> list[str]:
 
 def wait_for_agent_names(stack: Stack, ids: Iterable[str]) -> None:
     """Reports, Quality and Workforce learn a new agent's name from the feed."""
+    hurry(stack)
     until_equal(lambda: set(ids) - set(sql(stack, "SELECT id FROM report_names WHERE kind = 'agent'")), set())
 
 

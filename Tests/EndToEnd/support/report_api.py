@@ -3,6 +3,7 @@
 from datetime import datetime, timedelta
 
 from support.api import Api, Json
+from support.settling import hurry
 from support.stack import Stack
 from support.waiting import TIMEOUT_SECONDS, until_equal
 
@@ -43,6 +44,7 @@ def wait_for_names(api: Api, view: str, dimension: str, *names: str) -> None:
 
 
 def wait_for_roll_ups(stack: Stack, seconds: float = TIMEOUT_SECONDS) -> None:
+    hurry(stack)
     until_equal(lambda: stack.admin.get("/reports/roll-ups")["pendingQuarterHours"], 0, seconds)
 
 

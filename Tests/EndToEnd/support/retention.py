@@ -2,6 +2,7 @@
 
 from support.api import Json
 from support.feed import sql
+from support.settling import hurry
 from support.stack import Stack
 from support.waiting import until_equal
 
@@ -32,6 +33,7 @@ def run_job(stack: Stack, kind: str = "retention.sweep", key: str = "") -> None:
         f"""INSERT INTO jobs (kind, key, run_at) VALUES ('{kind}', '{key}', 'epoch')
         ON CONFLICT (kind, key) WHERE state = 'pending' DO UPDATE SET run_at = 'epoch', revision = jobs.revision + 1""",
     )
+    hurry(stack)
     state = (
         f"SELECT last_error FROM jobs WHERE kind = '{kind}' AND key = '{key}' AND (run_at = 'epoch' OR attempts > 0)"
     )

@@ -17,6 +17,7 @@ from support.api import Api, is_ready
 from support.ports import release_port, reserve_port
 from support.prepared_database import copy_prepared_database
 from support.processes import ROOT, WEB, Child, is_running, log_tail, program, temporary_folder
+from support.settling import hurry
 from support.tokens import sign_token
 from support.users import User
 from support.waiting import until, until_equal
@@ -148,13 +149,14 @@ class Stack:
         return User(self.url, user["id"], user["name"], **login)
 
     def advance(self, seconds: int = 0, minutes: int = 0, hours: int = 0, renew: bool = True) -> None:
-        """Moves the clock of nodes and applications. After an hour or more, signs the test's users in again."""
+        """Moves the clocks and hurries what became due. After an hour or more, signs the test's users in again."""
         total = seconds + 60 * minutes + 3600 * hours
         response = self.admin.request("POST", "/cluster/test-clock", {"advanceSeconds": total})
         assert response.is_success, f"{response.text} (does the stack have test_clock=True?)"
         for url in self.instance_urls:
             # An instance would otherwise follow up to a second later.
             Api(url, self.token("admin")).post("/cluster/test-clock", {"advanceSeconds": 0})
+        hurry(self)
         if renew and total >= 3600:
             for user in self.users:
                 user.renew_session()

@@ -115,7 +115,6 @@ package struct FlowChannel: Sendable {
             if readsTurn, TurnPause.mediaTypes.contains(conversation.mediaType) { progress.opening?.inputs = inputs }
         }
         let id = try await store.insert(progress, of: program, on: conversation)
-        if !awaitsMessage, !isOnCall { services.hub.publish(RunJob.dueSignal) }
         return id
     }
 

@@ -12,7 +12,7 @@ enum RunSweep {
     private static let alertWindow: TimeInterval = 3_600
 
     static func kind(_ services: Services) -> JobKind {
-        JobKind(name, .atLeastOnce(attempts: .max)) { _ in
+        JobKind(name, every: interval) { _ in
             let database = services.database
             let now = services.now
             let failing = try await database.query(
@@ -23,8 +23,7 @@ enum RunSweep {
             try await AlertInbox(services).reconcile(
                 failing.decode(RunFailure.self).map(\.alert), under: "flowRuns/", in: database)
             try await database.query("DELETE FROM flow_run_inputs WHERE time < \(now - inputRetention)")
-            return .again(at: now + interval)
+            return .recur
         }
     }
-
 }

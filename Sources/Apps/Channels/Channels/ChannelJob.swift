@@ -7,17 +7,21 @@ protocol ChannelJob: Sendable {
     static var name: String { get }
     /// The concurrent runs on one instance.
     static var slots: Int { get }
+    /// Whether a run waits for the provider's next message.
+    static var listens: Bool { get }
     var directory: ChannelDirectory { get }
 
     func run(_ key: String) async throws -> JobKind.Outcome
 }
 
 extension ChannelJob {
+    static var listens: Bool { false }
     var services: Services { directory.services }
 
     var kind: JobKind {
-        JobKind(Self.name, .atLeastOnce(attempts: .max), ownSlots: Self.slots, timeLimit: 300, isInteractive: true) {
-            job in
+        var kind = JobKind(
+            Self.name, .atLeastOnce(attempts: .max), ownSlots: Self.slots, timeLimit: 300, isInteractive: true
+        ) { job in
             do {
                 // Rows that a repair is about to rebuild keep messages from being doubled or misdirected.
                 guard try await !DatabaseRollbacks(services).isRepairPending() else {
@@ -30,10 +34,11 @@ extension ChannelJob {
                 return .again(at: services.now + 15)
             }
         }
+        kind.listens = Self.listens
+        return kind
     }
 
     static func wake(_ key: String, _ services: Services, in transaction: some SQLExecutor) async throws {
         try await services.jobs.schedule(name, key: key, at: services.now, in: transaction)
-        try await services.hub.publish(JobKind.dueSignal(name), onCommitOf: transaction)
     }
 }

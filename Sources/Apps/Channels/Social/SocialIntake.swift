@@ -52,7 +52,6 @@ package struct SocialIntake: Sendable {
             try await UnscoredPost(post, isRouted: isRouted, mayEscalate: isRouted || isNew, receivedAt: now)
                 .add(under: store?.key, context, in: transaction)
         }
-        if awaitsModel { context.services.hub.publish(JobKind.dueSignal(PostScoring.name)) }
     }
 
     /// Returns false for a post that the account has received before.

@@ -12,12 +12,12 @@ enum AlertSweep {
     private static let failureWindow: TimeInterval = 7 * 86_400
 
     static func job(_ services: Services) -> JobKind {
-        JobKind(name, .atLeastOnce(attempts: .max)) { _ in
+        JobKind(name, every: interval) { _ in
             let inbox = AlertInbox(services)
             try await inbox.prune(before: services.now - retention, capacity: capacity)
             let failures = try await services.jobs.failures(since: services.now - failureWindow)
             try await inbox.reconcile(failures.map(alert), under: "jobs/", in: services.database)
-            return .again(at: services.now + interval)
+            return .recur
         }
     }
 

@@ -60,6 +60,8 @@ final class ControlConnection: SQLExecutor {
         }
     }
 
+    func afterCommit(_ key: String, _ action: @escaping @Sendable () -> Void) { action() }
+
     func releaseLock(_ name: String) async {
         // If this fails, the lock ends with the session.
         try? await perform { [self] in try release(name, in: $0) }

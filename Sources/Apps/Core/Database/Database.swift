@@ -5,6 +5,8 @@ package protocol SQLExecutor: Sendable {
     @discardableResult
     func query(_ sql: SQL) async throws -> [Row]
     func fence() async throws
+    /// Runs `action` once the statements so far are committed, and only once for each key. It must not block.
+    func afterCommit(_ key: String, _ action: @escaping @Sendable () -> Void)
 }
 
 /// A bounded pool of connections to PostgreSQL.
@@ -128,6 +130,10 @@ package final class Database: SQLExecutor {
         }
     }
 
+    package func afterCommit(_ key: String, _ action: @escaping @Sendable () -> Void) {
+        if let enclosing = Self.enclosing { enclosing.afterCommit(key, action) } else { action() }
+    }
+
     /// The connections that are free, and the callers that wait for one.
     package var usage: (idle: Int, waiting: Int) { state.withLock { ($0.idle.count, $0.waiting.count) } }
 
@@ -137,8 +143,10 @@ package final class Database: SQLExecutor {
         return try await withConnection { connection in
             try await connection.perform(opening: true) { try $0.execute("BEGIN") }
             do {
-                let result = try await body(Transaction(connection: connection, control: control))
+                let transaction = Transaction(connection: connection, control: control)
+                let result = try await body(transaction)
                 try await connection.perform { [primary] in try $0.commit(isReplicated: primary.state.isReplicated) }
+                transaction.didCommit()
                 return result
             } catch {
                 try? await connection.perform { try $0.execute("ROLLBACK") }

@@ -2,8 +2,6 @@ import Logging
 
 /// Follows the primary, and makes all pools fail at once while no server can commit. Fences and session locks need it.
 package struct DatabaseMonitor: Sendable {
-    private static let interval = Duration.milliseconds(500)
-
     private let database: Database
     private let logger: Logger
 
@@ -12,22 +10,13 @@ package struct DatabaseMonitor: Sendable {
         self.logger = logger
     }
 
-    /// Runs until the task is cancelled.
-    package func run() async {
-        async let _: Void = SessionWatchdog(control: database.control, logger: logger).run()
-        async let _: Void = database.indexes.run(logger: logger)
-        var pause = RetryPause()
-        while !Task.isCancelled {
-            if await probe() {
-                pause.reset()
-                _ = await SharedTicks.sleep(upTo: Self.interval)
-            } else {
-                await pause.sleep()
-            }
-        }
-    }
+    package var watchdog: SessionWatchdog { SessionWatchdog(control: database.control, logger: logger) }
 
-    private func probe() async -> Bool {
+    /// Runs until the task is cancelled.
+    package func buildIndexes() async { await database.indexes.run(logger: logger) }
+
+    /// Returns whether a server can commit.
+    package func probe() async -> Bool {
         let primary = database.primary
         let before = primary.state
         primary.update { $0.probeStart = .now }

@@ -5,7 +5,7 @@ import Logging
 /// No timeout of PostgreSQL interrupts a session that waits for the rest of a request, or for its client to read a
 /// result. A bulk statement runs on, and instances of earlier releases set longer timeouts, or none. A commit that
 /// waits for a standby is left alone.
-struct SessionWatchdog: Sendable {
+package struct SessionWatchdog: Sendable {
     /// A session is ended when this many checks in a row find it in the same wait: after 30 s by default.
     private static let checkLimit = 7
     /// The same for a statement whose instance the server has already found silent.
@@ -22,21 +22,20 @@ struct SessionWatchdog: Sendable {
                         OR pid IN (SELECT pid FROM pg_locks WHERE locktype = 'advisory')))))
         """
 
-    let control: ControlConnection
-    let logger: Logger
+    private let control: ControlConnection
+    private let logger: Logger
+    private var counts: [String: Int] = [:]
 
-    /// Runs until the task is cancelled.
-    func run() async {
-        var counts: [String: Int] = [:]
-        while (try? await Task.sleep(for: control.primary.silenceLimit / 4)) != nil {
-            do {
-                counts = try await check(after: counts)
-            } catch DatabaseError.unavailable {
-                continue
-            } catch {
-                logger.warning("stalled database sessions cannot be ended", metadata: ["error": "\(error)"])
-            }
-        }
+    init(control: ControlConnection, logger: Logger) {
+        self.control = control
+        self.logger = logger
+    }
+
+    /// The time between checks.
+    package var interval: Duration { control.primary.silenceLimit / 4 }
+
+    package mutating func check() async throws {
+        do { counts = try await check(after: counts) } catch DatabaseError.unavailable {}
     }
 
     /// Returns the number of checks that each current wait has left.

@@ -1,6 +1,25 @@
+import Synchronization
+
 package struct Transaction: SQLExecutor {
+    private final class CommitActions: Sendable {
+        let byKey = Mutex<[String: @Sendable () -> Void]>([:])
+    }
+
     let connection: Connection
     let control: ControlConnection
+    private let actions = CommitActions()
+
+    init(connection: Connection, control: ControlConnection) {
+        self.connection = connection
+        self.control = control
+    }
+
+    /// The action also runs if its savepoint was rolled back.
+    package func afterCommit(_ key: String, _ action: @escaping @Sendable () -> Void) {
+        actions.byKey.withLock { $0[key] = action }
+    }
+
+    func didCommit() { for action in actions.byKey.withLock({ $0 }).values { action() } }
 
     @discardableResult
     package func query(_ sql: SQL) async throws -> [Row] { try await connection.perform { try $0.cachedQuery(sql) } }

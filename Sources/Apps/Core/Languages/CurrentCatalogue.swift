@@ -21,9 +21,9 @@ final class CurrentCatalogue: Sendable {
     var skills: [LanguageTag: CustomerLanguage.Preference] { snapshot.withLock(\.skills) }
 
     func follow(_ store: ConfigurationStore<CustomerLanguage>, _ services: Services) async {
-        let topic = ConfigurationStore<CustomerLanguage>.topic
-        let changes = WakeUps(every: Self.interval, signals: (services.hub, topic))
-        while await changes.next() { await refresh(from: store, services) }
+        await services.scheduler.loop("customer texts", every: Self.interval)
+            .woken(by: ConfigurationStore<CustomerLanguage>.topic, on: services.hub)
+            .run { await refresh(from: store, services) }
     }
 
     /// Keeps the earlier overrides if the database is unavailable.

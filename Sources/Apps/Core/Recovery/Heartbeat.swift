@@ -41,15 +41,9 @@ struct Heartbeat: Sendable {
 
     @Sendable func run() async {
         var last: Beat?
-        repeat {
-            do {
-                last = try await beat(after: last)
-            } catch DatabaseError.unavailable {
-                continue
-            } catch {
-                if !Task.isCancelled { services.failures.report("the database's heartbeat failed", error) }
-            }
-        } while await SharedTicks.sleep(upTo: Self.interval)
+        await services.scheduler.loop("heartbeat", every: Self.interval).run {
+            do { last = try await beat(after: last) } catch DatabaseError.unavailable {}
+        }
     }
 
     private func beat(after last: Beat?) async throws -> Beat {

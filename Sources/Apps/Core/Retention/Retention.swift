@@ -21,7 +21,6 @@ package enum Retention: Feature {
         registry.jobs.append(ProtectionTransfer.job(services))
         registry.startupJobs.append(ProtectionTransfer.name)
         registry.jobs += replacedJobs.map { JobKind($0, .atLeastOnce(attempts: .max)) { _ in .done } }
-        registry.backgroundTasks.append(RetentionSweep(services: services).keepScheduled)
     }
 }
 

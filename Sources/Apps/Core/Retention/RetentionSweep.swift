@@ -39,16 +39,7 @@ struct RetentionSweep: Sendable {
 
     let services: Services
 
-    var job: JobKind { JobKind(Self.name, .atLeastOnce(attempts: .max), ownSlots: 1, timeLimit: 600, run: run) }
-
-    /// The restore of an older backup leaves no such job, so scheduling it once is not enough.
-    @Sendable func keepScheduled() async {
-        repeat {
-            do { try await services.jobs.schedule(Self.name, key: "", at: services.now + Self.interval) } catch {
-                if !Task.isCancelled { services.failures.report("the retention sweep was not scheduled", error) }
-            }
-        } while (try? await Task.sleep(for: .seconds(600))) != nil
-    }
+    var job: JobKind { JobKind(Self.name, every: Self.interval, ownSlots: 1, timeLimit: 600, run: run) }
 
     @Sendable private func run(_ job: Job) async throws -> JobKind.Outcome {
         // A longer period can be among them.
@@ -72,7 +63,7 @@ struct RetentionSweep: Sendable {
         }
         if let failure = failures.first { throw failure.error }
         try await ClusterPeriods.storeDefaultIfDue(services)
-        return .again(at: now + (results.isSubset(of: [.finished]) ? Self.interval : Self.postponement))
+        return results.isSubset(of: [.finished]) ? .recur : .again(at: now + Self.postponement)
     }
 
     private func apply(

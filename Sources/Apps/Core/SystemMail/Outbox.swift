@@ -157,16 +157,15 @@ package struct Outbox: Sendable {
     }
 
     var expiryJob: JobKind {
-        JobKind(Self.expiryName, .atLeastOnce(attempts: .max)) { _ in
+        JobKind(Self.expiryName, every: 3_600) { _ in
             try await services.database.query(
                 "DELETE FROM system_emails WHERE created_at < \(services.now - Self.lifetime)")
-            return .again(at: services.now + 3_600)
+            return .recur
         }
     }
 
     private func start(_ ids: [String], job: String, in transaction: Transaction) async throws {
         try await services.jobs.schedule(job, keys: ids, at: services.now, in: transaction)
-        try await services.hub.publish(JobKind.dueSignal(job), onCommitOf: transaction)
     }
 
     private static func stop(_ topic: String, _ recipient: String) -> SQL {

@@ -91,7 +91,6 @@ struct CodeHistory: FeedConsumer {
                     """)
             }
         }
-        try await services.hub.publish(JobKind.dueSignal(Self.learnJob), onCommitOf: transaction)
     }
 
     private func backfill(_ queue: String) async throws -> JobKind.Outcome {

@@ -37,7 +37,6 @@ struct LogConsumer: FeedConsumer {
             event.document["data"]?["conversation"]?.text ?? String(event.subject.trimmingPrefix("conversation/"))
         }
         try await services.jobs.schedule(Self.jobName, keys: ids, at: services.now, in: transaction)
-        try await services.hub.publish(JobKind.dueSignal(Self.jobName), onCommitOf: transaction)
     }
 
     func resynchronize(in database: Database) async throws {

@@ -52,7 +52,6 @@ struct LogStore: PersonalData {
         guard !rows.isEmpty else { return }
         let keys: [String] = try rows.map { try $0.get("id") }
         try await services.jobs.schedule(LogDelivery.jobName, keys: keys, at: services.now, in: transaction)
-        try await services.hub.publish(JobKind.dueSignal(LogDelivery.jobName), onCommitOf: transaction)
     }
 
     func read(_ id: String) async throws -> CRMEntry? {

@@ -101,18 +101,14 @@ struct CustomerIndex: FeedConsumer {
     }
 
     func rebuildWhenNeeded() async {
-        let checks = WakeUps(every: Self.rebuildCheckInterval, signals: (services.hub, Self.rebuildSignal.topic))
-        while await checks.next() {
+        let loop = services.scheduler.loop("customer index", every: Self.rebuildCheckInterval, followsClock: true)
+        await loop.woken(by: Self.rebuildSignal.topic, on: services.hub).run {
             do {
                 while try await !Self.isBuilt(in: services.database), !Task.isCancelled {
                     try await services.database.transaction { try await rebuildPage(in: $0) }
                 }
-                checks.rest()
-            } catch TandemError.refused(let problem) where problem.isBelowVersionFloor {
-                continue
-            } catch {
-                if !Task.isCancelled { services.failures.report("the customer index could not be rebuilt yet", error) }
-            }
+                loop.setNextInterval(Loop.restInterval)
+            } catch TandemError.refused(let problem) where problem.isBelowVersionFloor {}
         }
     }
 

@@ -1,4 +1,3 @@
-import Database
 import AppCore
 import JSONDocuments
 import Synchronization
@@ -61,14 +60,12 @@ final class WorkbinWatchers: Sendable {
         }
         defer { withExtendedLifetime(changes) {} }
         var reading: WorkbinReading?
-        var pause = Self.interval
-        while await SharedTicks.sleep(upTo: pause) {
+        let loop = services.scheduler.loop("workbins", every: Self.interval)
+        await loop.run {
             let start = ContinuousClock.now
-            do { reading = try await serve(after: reading) } catch {
-                reading = nil
-                if !Task.isCancelled { services.failures.report("the workbins cannot be counted", error) }
-            }
-            pause = min(max(Self.interval, start.duration(to: .now) * 4), Self.longestPause)
+            defer { loop.setNextSpacing(min(start.duration(to: .now) * 4, Self.longestPause)) }
+            let previous = reading.take()
+            reading = try await serve(after: previous)
         }
     }
 

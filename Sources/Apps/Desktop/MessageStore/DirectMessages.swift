@@ -42,7 +42,7 @@ package final class DirectMessages: Sendable {
 
     /// Writes the missing rows until the task is cancelled.
     @Sendable package func rebuildRows() async {
-        while await SharedTicks.sleep(upTo: Self.rebuildInterval) {
+        await services.scheduler.loop("missing rows", every: Self.rebuildInterval).run {
             for row in missing.all {
                 guard services.hasDatabase, !Task.isCancelled else { break }
                 do {

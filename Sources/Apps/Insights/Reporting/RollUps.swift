@@ -6,28 +6,29 @@ import Foundation
 struct RollUps: Sendable {
     private static let quartersAtOnce = 32
     private static let timeLimit = Duration.seconds(300)
-    private static let pause = Duration.seconds(2)
+    /// A change makes its quarter-hour due a minute later at the earliest.
+    private static let interval = Duration.seconds(5)
 
     private let services: Services
+    private let loop: Loop
 
-    init(_ services: Services) { self.services = services }
+    init(_ services: Services) {
+        self.services = services
+        loop = services.scheduler.loop("roll-ups", every: Self.interval, followsClock: true)
+    }
 
     private var sources: [String: FactSource] {
         Dictionary(ReportView.all.flatMap(\.parts).map { ($0.source.table, $0.source) }) { first, _ in first }
     }
 
     @Sendable func run() async {
-        while await SharedTicks.sleep(upTo: Self.pause) {
-            do {
-                let due = try await services.database.query(
-                    "SELECT DISTINCT source FROM report_stale_quarters WHERE due <= \(services.now)")
-                for source in try due.compactMap({ sources[try $0.get("source")] }) {
-                    async let second: Void = computeAll(of: source)
-                    try await computeAll(of: source)
-                    try await second
-                }
-            } catch {
-                if !Task.isCancelled { services.failures.report("roll-ups were not computed; retrying", error) }
+        await loop.run {
+            let due = try await services.database.query(
+                "SELECT DISTINCT source FROM report_stale_quarters WHERE due <= \(services.now)")
+            for source in try due.compactMap({ sources[try $0.get("source")] }) {
+                async let second: Void = computeAll(of: source)
+                try await computeAll(of: source)
+                try await second
             }
         }
     }
@@ -50,6 +51,7 @@ struct RollUps: Sendable {
                 try await transaction.run(Reports.plannerSettings)
                 try await transaction.query(marks)
             }
+            loop.wake()
         }
     }
 

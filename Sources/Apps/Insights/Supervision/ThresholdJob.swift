@@ -16,17 +16,10 @@ struct ThresholdJob: Sendable {
     let activity: CentreActivity
 
     var kind: JobKind {
-        JobKind(Self.name, .atLeastOnce(attempts: .max)) { _ in
-            let next = services.now + Self.interval
-            do {
-                let thresholds = try await store.readableDocuments(in: services.database).filter(\.document.raiseAlerts)
-                try await evaluate(thresholds)
-                if thresholds.isEmpty { return .done }
-            } catch {
-                // The worker's back-off would leave the queues unwatched for up to an hour after an outage.
-                services.failures.report("queue thresholds cannot be checked", error)
-            }
-            return .again(at: next)
+        JobKind(Self.name, every: Self.interval) { _ in
+            let thresholds = try await store.readableDocuments(in: services.database).filter(\.document.raiseAlerts)
+            try await evaluate(thresholds)
+            return thresholds.isEmpty ? .done : .recur
         }
     }
 

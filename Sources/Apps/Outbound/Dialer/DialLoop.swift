@@ -48,11 +48,10 @@ actor DialLoop {
     var now: Date { calls.services.now }
 
     func run() async {
-        var isBusy = false
-        while (try? await Task.sleep(for: isBusy ? Self.interval : Self.idleInterval)) != nil {
-            isBusy = false
-            guard calls.line.isLeader else { continue }
-            await reporting { isBusy = try await round() }
+        let loop = calls.services.scheduler.loop(
+            "dialer", every: Self.idleInterval, spacing: Self.interval, waitsFirst: true)
+        await loop.run {
+            if calls.line.isLeader, try await round() { loop.wake() }
         }
     }
 

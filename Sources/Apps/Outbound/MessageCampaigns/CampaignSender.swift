@@ -73,7 +73,7 @@ struct CampaignSender: CampaignRunner {
                 return .skip(.missingValue, "\(error)")
             }
         }
-        let taken = try await outbox.ledger.take(count, of: plan, like: model) { taken, transaction in
+        _ = try await outbox.ledger.take(count, of: plan, like: model) { taken, transaction in
             for (attempt, candidate) in taken {
                 var notice = ChannelNotice(
                     id: attempt.id, to: attempt.address ?? "",
@@ -89,7 +89,6 @@ struct CampaignSender: CampaignRunner {
             next += pause * Double(taken.count)
             try await runs.setNextSend(of: plan.id, to: next, in: transaction)
         }
-        if !taken.isEmpty { outbox.announce() }
     }
 
     /// Returns a function that composes the message to a contact at one of its addresses.

@@ -179,7 +179,6 @@ struct NotificationRoutes: Sendable {
             }
             return try await AttemptStore(transaction).attempt(attempt.id)
         }
-        outbox.announce()
         guard let stored, stored.address ?? address == address else {
             throw Problem.invalid("/to", "differs from the first request with this Idempotency-Key")
         }

@@ -53,8 +53,6 @@ struct Outbox: Sendable {
         try await services.jobs.schedule(DeliveryJob.name, key: parcel.notice.id, at: services.now, in: transaction)
     }
 
-    func announce() { services.hub.publish(JobKind.dueSignal(DeliveryJob.name)) }
-
     func parcel(in row: Row) throws -> Parcel? {
         try services.openOrReport(row.get("content"), for: Self.owner).map {
             var parcel: Parcel = try TandemJSON.decode(from: Array($0.utf8))

@@ -16,8 +16,6 @@ enum SystemJob: String, CaseIterable {
         _ keys: [String], after delay: TimeInterval = 0, _ services: Services, in transaction: any SQLExecutor
     ) async throws {
         try await services.jobs.schedule(rawValue, keys: keys, at: services.now + delay, in: transaction)
-        guard delay == 0, !keys.isEmpty else { return }
-        try await services.hub.publish(JobKind.dueSignal(rawValue), onCommitOf: transaction)
     }
 
     func kind(_ store: ConfigurationStore<CaseSystem>, _ services: Services) -> JobKind {

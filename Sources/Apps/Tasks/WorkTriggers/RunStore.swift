@@ -130,9 +130,9 @@ struct RunStore: Sendable {
 
     /// Resolves the alerts of dead letters that are gone.
     var sweep: JobKind {
-        JobKind(Self.sweepName, .atLeastOnce(attempts: 1_000)) { _ in
+        JobKind(Self.sweepName, every: Self.sweepInterval) { _ in
             try await services.database.transaction { try await reconcileAlerts(in: $0) }
-            return .again(at: services.now + Self.sweepInterval)
+            return .recur
         }
     }
 

@@ -95,7 +95,7 @@ final class VisitorPresence: Sendable {
     }
 
     @Sendable func run() async {
-        while (try? await Task.sleep(for: Self.recordInterval)) != nil {
+        await services.scheduler.loop("visitor presence", every: Self.recordInterval, waitsFirst: true).run {
             do {
                 try await sessions.markSeen(state.withLock { Array($0.sockets.keys) })
             } catch {

@@ -34,7 +34,8 @@ def behind(stack):
 
 def settle(stack):
     def store_positions():
-        stack.advance(seconds=5)
+        # `stack.advance` would add the statements of its own checks.
+        stack.admin.post("/cluster/test-clock", {"advanceSeconds": 5})
         return behind(stack)
 
     until_equal(store_positions, set())

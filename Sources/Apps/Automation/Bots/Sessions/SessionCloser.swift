@@ -33,9 +33,6 @@ struct SessionCloser: FeedConsumer {
         for conversation in conversations {
             try await services.jobs.schedule(Self.jobName, key: conversation, at: services.now, in: transaction)
         }
-        if !conversations.isEmpty {
-            try await services.hub.publish(JobKind.dueSignal(Self.jobName), onCommitOf: transaction)
-        }
     }
 
     /// Closes one session in each run, because a model can take a third of the job's time limit.

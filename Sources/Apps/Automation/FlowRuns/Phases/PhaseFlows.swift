@@ -26,7 +26,6 @@ package struct PhaseFlows: Sendable {
     }
 
     static let jobName = "flow-runs.start"
-    static let dueSignal = JobKind.dueSignal(jobName)
     /// An agent who is free gets the offer before any flow speaks.
     static let startDelay: TimeInterval = 1
     /// After an outage, no flow starts later than this after the agent.
@@ -176,7 +175,6 @@ package struct PhaseFlows: Sendable {
         progress.isOnCall = conversation.mediaTypeValue == .voice
         progress.phase = own
         let id = try await store.insert(progress, of: program, on: conversation, in: phase)
-        services.hub.publish(RunJob.dueSignal)
         store.announcePhase(of: conversation.id)
         return id
     }

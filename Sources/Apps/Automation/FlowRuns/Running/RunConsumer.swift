@@ -44,7 +44,6 @@ struct RunConsumer: FeedConsumer {
         let services = store.services
         try await services.jobs.schedule(
             PhaseFlows.jobName, keys: candidates, at: services.now + PhaseFlows.startDelay, in: transaction)
-        try await services.hub.publish(PhaseFlows.dueSignal, onCommitOf: transaction)
     }
 
     private static func wakesRun(_ event: TandemEvent) -> Bool {

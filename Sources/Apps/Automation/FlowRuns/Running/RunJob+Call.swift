@@ -27,9 +27,8 @@ extension RunJob {
         }
         let renewal = Task {
             var effects = effects
-            while run.phase == nil, (try? await Task.sleep(for: .seconds(leaseMargin / 4))) != nil {
-                try? await effects.renew(seconds: leaseMargin)
-            }
+            let loop = store.services.scheduler.loop("flow lease", every: .seconds(leaseMargin / 4), waitsFirst: true)
+            while run.phase == nil, await loop.next() { try? await effects.renew(seconds: leaseMargin) }
         }
         defer { renewal.cancel() }
         _ = try await job.work()

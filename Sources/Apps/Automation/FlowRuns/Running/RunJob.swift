@@ -13,7 +13,6 @@ import TandemSDK
 /// A step is committed before its effects are performed. After a crash the effects are repeated under the same keys.
 struct RunJob {
     static let name = "flow-runs.advance"
-    static let dueSignal = JobKind.dueSignal(name)
     /// The lease outlasts the job's next run by this much, which covers a restart of the applications.
     static let leaseMargin: TimeInterval = 120
     /// A question stays open for this long after a database outage, so that a delayed answer still counts.

@@ -202,7 +202,6 @@ struct RunStore: Sendable {
                 try await services.jobs.schedule(RunJob.name, key: run.get("id"), at: services.now, in: database)
             }
         }
-        if !runs.isEmpty { try await services.hub.publish(RunJob.dueSignal, onCommitOf: database) }
     }
 
     private func seal(_ progress: RunProgress, _ id: String) throws -> String {

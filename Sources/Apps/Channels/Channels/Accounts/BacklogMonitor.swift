@@ -13,13 +13,11 @@ struct BacklogMonitor: Sendable {
     private var services: Services { directory.services }
 
     @Sendable func run() async {
-        while (try? await Task.sleep(for: Self.interval)) != nil {
-            do {
-                try await reconcileAlerts()
-                try await ConsentReviews(services).reconcileAlerts()
-            } catch {
-                services.failures.report("unrouted messages cannot be checked", error)
-            }
+        let loop = services.scheduler.loop(
+            "unrouted messages", every: Self.interval, waitsFirst: true, followsClock: true)
+        await loop.run {
+            try await reconcileAlerts()
+            try await ConsentReviews(services).reconcileAlerts()
         }
     }
 

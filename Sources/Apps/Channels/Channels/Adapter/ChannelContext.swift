@@ -34,15 +34,12 @@ package struct ChannelContext: Sendable {
     /// Stores a customer's message for routing. Returns false for a duplicate, whose stored files are deleted.
     @discardableResult
     package func receive(_ message: IncomingMessage) async throws -> Bool {
-        // A notification within the transaction would make PostgreSQL commit one message at a time.
-        defer { services.hub.publish(JobKind.dueSignal(ReceiveJob.name)) }
-        return try await services.database.transaction { try await Inbox(context: self).add(message, in: $0) }
+        try await services.database.transaction { try await Inbox(context: self).add(message, in: $0) }
     }
 
     @discardableResult
     package func receive(_ message: IncomingMessage, in transaction: Transaction) async throws -> Bool {
-        try await services.hub.publish(JobKind.dueSignal(ReceiveJob.name), onCommitOf: transaction)
-        return try await Inbox(context: self).add(message, in: transaction)
+        try await Inbox(context: self).add(message, in: transaction)
     }
 
     /// Returns whether a message is a duplicate that may be acknowledged, so that its files need not be stored again.

@@ -13,7 +13,7 @@ struct OpeningJob: Sendable {
 
     let directory: ChannelDirectory
 
-    var kind: JobKind { JobKind(Self.name, .atLeastOnce(attempts: 40), run: run) }
+    var kind: JobKind { JobKind(Self.name, every: Self.interval, isPerKey: true, run: run) }
 
     /// Returns the state of the account's opening hours, or `open` if none apply.
     static func hours(of context: ChannelContext) async throws -> String {
@@ -42,7 +42,7 @@ struct OpeningJob: Sendable {
             if let expiry = lease.expiresAt, expiry < services.now + Double(Self.lease.seconds / 2) {
                 try await context.cluster.renewLease(lease.number, of: job.key)
             }
-            return .again(at: services.now + Self.interval)
+            return .recur
         } catch let error as TandemError where error.isLeaseLost {
             return .done
         }

@@ -6,6 +6,7 @@ import Foundation
 struct PollJob: ChannelJob {
     static let name = "channels.poll"
     static let slots = 64
+    static let listens = true
     /// The name of the account's state that has the time of a recent successful poll.
     private static let successTime = "account.polledAt"
     /// That time is written this often.

@@ -42,7 +42,7 @@ struct SendingQueue: Sendable {
         guard !limits.isUnlimited else { return try await send() }
         let id = try await start(within: limits, for: waiter).get()
         let renewal = Task {
-            while (try? await Task.sleep(for: .seconds(Self.lease / 4))) != nil {
+            await services.scheduler.loop("sending lease", every: .seconds(Self.lease / 4), waitsFirst: true).run {
                 try? await hold(id, until: services.now + Self.lease)
             }
         }
@@ -134,7 +134,6 @@ struct SendingQueue: Sendable {
     private func wake(_ waiters: [Waiter], in transaction: some SQLExecutor) async throws {
         for (job, group) in Dictionary(grouping: waiters, by: \.job) {
             try await services.jobs.schedule(job, keys: group.map(\.key), at: services.now, in: transaction)
-            try await services.hub.publish(JobKind.dueSignal(job), onCommitOf: transaction)
         }
     }
 }

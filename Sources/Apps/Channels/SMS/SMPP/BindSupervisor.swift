@@ -20,11 +20,11 @@ actor BindSupervisor {
     }
 
     func run() async {
-        let changes = WakeUps(every: Self.interval, signals: (services.hub, ConfigurationStore<SMPPNumber>.topic))
-        while await changes.next() {
+        let loop = services.scheduler.loop("SMPP binds", every: Self.interval)
+        await loop.woken(by: ConfigurationStore<SMPPNumber>.topic, on: services.hub).run {
             do {
                 let all = try await store.readableDocuments(in: services.database).filter { !$0.document.paused }
-                if all.isEmpty { changes.rest() }
+                if all.isEmpty { loop.setNextInterval(Loop.restInterval) }
                 try await reconcile(all)
                 try await sweep()
             } catch {

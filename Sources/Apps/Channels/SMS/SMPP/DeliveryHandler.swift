@@ -11,7 +11,7 @@ actor DeliveryHandler {
     private let bind: Bind
     private let services: Services
     private let log: DeliveryLog
-    private let checks = WakeUps(every: .seconds(1))
+    private let checks: Loop
     /// Entries of the log whose acknowledgement is sent, but not known to have arrived.
     private var acknowledged: [String] = []
 
@@ -20,6 +20,7 @@ actor DeliveryHandler {
         self.bind = bind
         self.services = services
         log = DeliveryLog(services)
+        checks = services.scheduler.loop("SMPP keep-alive", every: .seconds(1))
     }
 
     func receive() async throws {

@@ -90,7 +90,7 @@ struct RequestRelay: Sendable {
         throw ChannelFailure.unavailable("The connection to the SMS centre is busy or not established.")
     }
 
-    func arrivals() -> WakeUps { wakeUps(for: bind) }
+    func arrivals() -> Loop { wakeUps(for: bind) }
 
     /// Returns the oldest request that this session has not sent. One that is sent at most once gets one session.
     func claim(session: String) async throws -> Request? {
@@ -158,7 +158,7 @@ struct RequestRelay: Sendable {
     private static func topic(_ id: String) -> String { "smpp/\(id)" }
     private func signal(_ id: String) { services.hub.publish(Signal("changed", on: Self.topic(id))) }
 
-    private func wakeUps(for id: String) -> WakeUps {
-        WakeUps(every: .seconds(1), signals: (services.hub, Self.topic(id)))
+    private func wakeUps(for id: String) -> Loop {
+        services.scheduler.loop("SMPP requests", every: .seconds(1)).woken(by: Self.topic(id), on: services.hub)
     }
 }

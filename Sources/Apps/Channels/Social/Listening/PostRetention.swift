@@ -11,14 +11,14 @@ struct PostRetention: Sendable {
     let topics: ConfigurationStore<SocialTopic>
     let services: Services
 
-    var job: JobKind { JobKind(Self.name, .atLeastOnce(attempts: .max)) { try await run($0.key) } }
+    var job: JobKind { JobKind(Self.name, every: 3_600, isPerKey: true) { try await run($0.key) } }
 
     private func run(_ id: String) async throws -> JobKind.Outcome {
         let topic = try await topics.document(id, in: services.database)
         let end = topic?.oldestRetained(at: services.now) ?? services.now
         let isDue: SQL = "time <= \(end) AND \(id) = ANY(topics)"
         guard try await !services.database.query("SELECT FROM social_posts WHERE \(sql: isDue) LIMIT 1").isEmpty else {
-            return topic == nil ? .done : .again(at: services.now + 3_600)
+            return topic == nil ? .done : .recur
         }
         let isHeld = try await LegalHolds(services).cover([.conversation(), .identifier(SocialData.handle)])
         let count: Int = try await services.database.query(
@@ -30,6 +30,6 @@ struct PostRetention: Sendable {
             reduced AS (UPDATE social_posts post SET topics = others FROM due WHERE post.id = due.id AND others <> '{}')
             SELECT count(*) FROM due
             """)[0].get("count")
-        return .again(at: services.now + (count > 0 ? 0 : 3_600))
+        return count > 0 ? .again(at: services.now) : .recur
     }
 }

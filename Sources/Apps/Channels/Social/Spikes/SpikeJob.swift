@@ -20,7 +20,7 @@ struct SpikeJob: Sendable {
     }
 
     var job: JobKind {
-        JobKind(Self.name, .atLeastOnce(attempts: .max), ownSlots: 1, timeLimit: 300) { _ in try await run() }
+        JobKind(Self.name, every: Self.interval, ownSlots: 1, timeLimit: 300) { _ in try await run() }
     }
 
     private func run() async throws -> JobKind.Outcome {
@@ -37,7 +37,7 @@ struct SpikeJob: Sendable {
             alerts.append(alert(key, series, topic, usual: usual))
         }
         try await inbox.reconcile(alerts, under: Self.prefix, in: services.database)
-        return topics.isEmpty ? .done : .again(at: services.now + Self.interval)
+        return topics.isEmpty ? .done : .recur
     }
 
     private func usualCount(

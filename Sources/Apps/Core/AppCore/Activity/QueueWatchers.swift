@@ -34,15 +34,15 @@ package final class QueueWatchers: Sendable {
     private static let upgradeReadLimit = 100
 
     private let cluster: TandemClient
-    private let failures: FailureLog
+    private let scheduler: Scheduler
     private let readIndex: @Sendable () async throws -> ActivityIndex?
     private let state = Mutex(State())
 
     init(
-        _ cluster: TandemClient, failures: FailureLog, readIndex: @escaping @Sendable () async throws -> ActivityIndex?
+        _ cluster: TandemClient, scheduler: Scheduler, readIndex: @escaping @Sendable () async throws -> ActivityIndex?
     ) {
         self.cluster = cluster
-        self.failures = failures
+        self.scheduler = scheduler
         self.readIndex = readIndex
     }
 
@@ -71,7 +71,8 @@ package final class QueueWatchers: Sendable {
     private func run() async {
         var revision = 0
         var version: Int?
-        while continuesRunning() {
+        let loop = scheduler.loop("queue counts", every: Self.interval)
+        while await loop.next(), continuesRunning() {
             do {
                 let index = try await readIndex()
                 if let index { serve(from: index, after: revision) } else { try await readForEach() }
@@ -79,9 +80,8 @@ package final class QueueWatchers: Sendable {
                 version = index?.configurationVersion
                 revision = index?.revision ?? 0
             } catch {
-                failures.report("the counts of the queues cannot be read", error)
+                scheduler.failures.report("the counts of the queues cannot be read", error)
             }
-            try? await Task.sleep(for: Self.interval)
         }
     }
 

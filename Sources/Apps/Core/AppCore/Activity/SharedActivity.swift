@@ -17,7 +17,7 @@ package final class SharedActivity: Sendable {
     private let watchers: QueueWatchers
     private let copy: Copy
 
-    init(_ gateway: ClusterGateway, failures: FailureLog) {
+    init(_ gateway: ClusterGateway, scheduler: Scheduler) {
         let cluster = gateway.client(for: Self.reader)
         let copy = Copy(cluster)
         let indexReads = BatchedReads<Bool, ActivityIndex?> { _ in try await copy.updateIndex() }
@@ -25,7 +25,7 @@ package final class SharedActivity: Sendable {
         self.copy = copy
         self.indexReads = indexReads
         agentReads = BatchedReads { _ in try await copy.updateAgents(to: indexReads.value(for: true)) }
-        watchers = QueueWatchers(cluster, failures: failures) { try await indexReads.value(for: true) }
+        watchers = QueueWatchers(cluster, scheduler: scheduler) { try await indexReads.value(for: true) }
     }
 
     /// Returns nil until the cluster's upgrade to this release is finished.

@@ -31,9 +31,9 @@ final class Backups: Sendable {
 
     /// Releases the snapshots of backups that were abandoned, or ended on another instance.
     @Sendable func releaseSnapshots() async {
-        while await SharedTicks.sleep(upTo: .seconds(2)) {
+        await services.scheduler.loop("backup snapshots", every: .seconds(2), followsClock: true).run {
             let held = snapshots.withLock { Array($0.keys) }
-            guard !held.isEmpty, let open = try? await openBackups() else { continue }
+            guard !held.isEmpty, let open = try? await openBackups() else { return }
             snapshots.withLock { for id in held where !open.contains(id) { $0[id] = nil } }
         }
     }

@@ -35,7 +35,6 @@ package struct Redactions: Sendable {
     func schedule(_ conversations: [String], in transaction: Transaction) async throws {
         guard !conversations.isEmpty else { return }
         try await services.jobs.schedule(Self.jobKind, keys: conversations, at: services.now, in: transaction)
-        try await services.hub.publish(JobKind.dueSignal(Self.jobKind), onCommitOf: transaction)
     }
 
     /// Catches up after a gap in the feed.

@@ -21,7 +21,7 @@ package protocol FeedConsumer: Sendable {
     /// seen.
     /// - Parameter database: the pool that all consumers share.
     func resynchronize(in database: Database) async throws
-    /// Whether an event may wait for two further ``batchInterval``s, unless another one starts a transaction.
+    /// Whether an event may wait until three ``batchInterval``s after the last batch, unless another starts one.
     func canWait(_ event: TandemEvent) -> Bool
     /// Returns false if these events would have no effect, which saves their transaction. It must not write.
     func isAffected(by events: [TandemEvent], in database: Database) async throws -> Bool

@@ -7,17 +7,17 @@ import TandemSDK
 /// A consumer outside the window reads from the cluster. An error closes the window, so each consumer meets and
 /// handles that error itself, and the first to reach the feed's end opens a new one.
 final class FeedReader: Sendable {
-    private struct Waiter {
-        let wakeUp: AsyncStream<Never>.Continuation
+    private struct Subscriber {
+        let loop: Loop
         let types: EventSelection
-        let seconds: Int
+        /// The events since its last read.
         var passed = 0
     }
 
     private struct State {
         var window: FeedWindow?
         var lastUse = ContinuousClock.now
-        var waiting: [String: Waiter] = [:]
+        var subscribers: [String: Subscriber] = [:]
         var sharedReads = 0
         var ownReads = 0
     }
@@ -31,70 +31,61 @@ final class FeedReader: Sendable {
 
     let cluster: TandemClient
     private let state = Mutex(State())
-    private let openings = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+    private let loop: Loop
 
-    init(_ services: Services) { cluster = services.cluster.client(forChannel: "feed").onReservedConnections() }
+    init(_ services: Services) {
+        cluster = services.cluster.client(forChannel: "feed").onReservedConnections()
+        loop = services.scheduler.loop("feed reader", every: Self.unusedLimit)
+    }
 
     @Sendable func run() async {
-        async let _: Void = endWaits()
-        for await _ in openings.stream {
-            while let position = state.withLock({ $0.window?.end.text }) {
-                let page = try? await cluster.feed(
-                    after: position, waitSeconds: TandemClient.longestFeedWait, limit: Self.batchLimit)
-                guard !Task.isCancelled else { return }
-                store(page)
-                if page?.items.count != Self.batchLimit { try? await Task.sleep(for: Self.pause) }
-            }
+        await loop.run {
+            guard let position = state.withLock({ $0.window?.end.text }) else { return }
+            let page = try? await cluster.feed(
+                after: position, waitSeconds: TandemClient.longestFeedWait, limit: Self.batchLimit)
+            guard !Task.isCancelled else { return }
+            store(page)
+            loop.retry(after: page?.items.count == Self.batchLimit ? .zero : Self.pause)
         }
     }
 
-    /// Returns the next events, or none after the wait. A few events that the consumer skips do not end the wait.
-    func read(
-        after cursor: FeedCursor, for consumer: any FeedConsumer, waitSeconds: Int
-    ) async throws -> FeedWindow.Batch {
-        let (change, wakeUp) = AsyncStream.makeStream(of: Never.self)
-        let waits = state.withLock { state in
-            guard waitSeconds > 0, state.window?.end.text == cursor.text else { return false }
-            state.waiting[consumer.name] = Waiter(wakeUp: wakeUp, types: consumer.eventTypes, seconds: waitSeconds)
-            return true
-        }
-        if waits { for await _ in change {} }
-        try Task.checkCancellation()
+    /// Wakes the loop for the consumer's events, and after many that it skips.
+    func subscribe(_ consumer: any FeedConsumer, _ loop: Loop) {
+        state.withLock { $0.subscribers[consumer.name] = Subscriber(loop: loop, types: consumer.eventTypes) }
+    }
+
+    func unsubscribe(_ consumer: any FeedConsumer) { state.withLock { $0.subscribers[consumer.name] = nil } }
+
+    /// Returns the next events, without waiting for any.
+    func read(after cursor: FeedCursor, for consumer: any FeedConsumer) async throws -> FeedWindow.Batch {
+        state.withLock { $0.subscribers[consumer.name]?.passed = 0 }
         if let batch = state.withLock({ $0.window })?.batch(after: cursor, limit: Self.batchLimit) {
             state.withLock { $0.lastUse = .now }
             return batch
         }
-        let page = try await cluster.feed(after: cursor.text, waitSeconds: waitSeconds, limit: Self.batchLimit)
+        let page = try await cluster.feed(after: cursor.text, limit: Self.batchLimit)
         let batch = FeedWindow.Batch(
             events: page.items, next: cursor.advanced(over: page.items, to: page.next),
             hasUnavailableShards: page.hasUnavailableShards, hasMore: page.items.count == Self.batchLimit,
             isShared: false)
-        state.withLock { state in
+        let hasOpened = state.withLock { state in
             state.ownReads += 1
-            guard state.window == nil, !batch.hasMore else { return }
+            guard state.window == nil, !batch.hasMore else { return false }
             state.window = FeedWindow(from: batch.next, capacity: Self.windowCapacity)
             state.window?.hasUnavailableShards = page.hasUnavailableShards
             state.lastUse = .now
-            openings.continuation.yield()
+            return true
+        }
+        if hasOpened {
+            loop.wake()
+            // The window lacks the events before its start, which another consumer may not have read.
+            wake { _ in true }
         }
         return batch
     }
 
-    private func endWaits() async {
-        var second = 0
-        while await SharedTicks.sleep(upTo: .seconds(1)) {
-            second += 1
-            wake { second.isMultiple(of: $0.seconds) }
-        }
-    }
-
-    private func wake(where isDue: (Waiter) -> Bool) {
-        let due = state.withLock { state in
-            let due = state.waiting.filter { isDue($0.value) }
-            for name in due.keys { state.waiting[name] = nil }
-            return due
-        }
-        for waiter in due.values { waiter.wakeUp.finish() }
+    private func wake(where isDue: (Subscriber) -> Bool) {
+        for subscriber in state.withLock({ $0.subscribers }).values where isDue(subscriber) { subscriber.loop.wake() }
     }
 
     private func store(_ page: FeedPage?) {
@@ -107,7 +98,7 @@ final class FeedReader: Sendable {
             } else {
                 state.window = nil
             }
-            for name in Array(state.waiting.keys) { state.waiting[name]?.passed += events.count }
+            for name in Array(state.subscribers.keys) { state.subscribers[name]?.passed += events.count }
             return state.window == nil
         }
         wake { isClosed || $0.passed >= FeedProgress.eventLimit || events.contains(where: $0.types.contains) }

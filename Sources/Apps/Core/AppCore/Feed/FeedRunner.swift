@@ -22,8 +22,9 @@ final class FeedRunner: Sendable {
     private static let growthDelay = Duration.milliseconds(200)
     /// A change of the stored state by others, such as a restore, is noticed at the next commit or after about this.
     private static let refreshInterval = Duration.seconds(3)
-    private static let waitSeconds = 2
-    private static let postponementLimit = 2
+    private static let idleInterval = Duration.seconds(2)
+    /// Events that can wait share a transaction in this many batch intervals.
+    private static let postponement = 3
     private static let claimInterval = Duration.seconds(1)
     private static let longestPause = Duration.seconds(8)
 
@@ -33,6 +34,7 @@ final class FeedRunner: Sendable {
     private let services: Services
     private let reader: FeedReader
     private let positions: FeedPositions
+    private let loop: Loop
     /// The consumers' own pool, so that requests never wait for them.
     private let database: Database
     private let isPrepared = Atomic(false)
@@ -48,7 +50,7 @@ final class FeedRunner: Sendable {
     private let firstFailure = Mutex<(position: String, time: Date)?>(nil)
     private let statistics = Mutex(Statistics())
 
-    static func install(in registry: inout Registry, _ erasure: ErasureConsumer, _ services: Services) {
+    static func install(in registry: inout Registry, _ erasure: ErasureConsumer, _ services: Services) -> [FeedRunner] {
         let database = services.database.pool(connections: connections, growthDelay: growthDelay)
         let reader = FeedReader(services)
         let positions = FeedPositions(of: registry.feedConsumers.map(\.name), in: database)
@@ -56,7 +58,31 @@ final class FeedRunner: Sendable {
         registry.backgroundTasks.append(reader.run)
         for runner in runners { registry.backgroundTasks.append(runner.run) }
         services.metrics.register { metrics(of: runners) + [reader.metric] }
+        return runners
     }
+
+    /// Returns the consumers on this instance that have not read all events that the cluster has now.
+    static func behind(among runners: [FeedRunner]) async throws -> [String] {
+        var names: [String] = []
+        var isCurrent: [String: Bool] = [:]
+        for runner in runners {
+            let state = runner.statistics.withLock { $0.state }
+            guard state != .standby, state != .belowVersionFloor else { continue }
+            guard state == .consuming, let position = runner.progress.withLock({ $0?.cursor.text }) else {
+                names.append(runner.consumer.name)
+                continue
+            }
+            if isCurrent[position] == nil {
+                let page = try await runner.reader.cluster.feed(after: position, limit: 1)
+                isCurrent[position] = page.items.isEmpty && !page.hasUnavailableShards
+            }
+            if isCurrent[position] == false { names.append(runner.consumer.name) }
+        }
+        return names
+    }
+
+    /// The events that this instance has applied or skipped.
+    var eventCount: Int { statistics.withLock { $0.events } }
 
     private init(
         _ consumer: any FeedConsumer, _ erasure: ErasureConsumer, _ services: Services, _ database: Database,
@@ -69,6 +95,7 @@ final class FeedRunner: Sendable {
         self.database = database
         self.reader = reader
         self.positions = positions
+        loop = services.scheduler.loop("feed \(consumer.name)", every: Self.idleInterval, followsClock: true)
     }
 
     private var lockName: String { FeedPositions.lockPrefix + consumer.name }
@@ -78,14 +105,16 @@ final class FeedRunner: Sendable {
 
     @Sendable func run() async {
         var pause = RetryPause(first: Self.claimInterval, longest: Self.longestPause)
-        repeat {
+        while await loop.next() {
             do {
                 try await consume { pause.reset() }
                 pause.reset()
                 enter(.standby)
+                loop.setNextInterval(Self.claimInterval)
             } catch TandemError.refused(let problem) where problem.isBelowVersionFloor {
                 pause.reset()
                 enter(.belowVersionFloor)
+                loop.setNextInterval(Self.claimInterval)
             } catch {
                 guard !Task.isCancelled else { return }
                 enter(.failing)
@@ -97,21 +126,23 @@ final class FeedRunner: Sendable {
                 }
                 // Another instance may be able to reach what this one cannot.
                 await database.releaseLock(lockName)
+                loop.retry(after: pause.next())
             }
-        } while await pause.sleep()
+        }
     }
 
     /// Returns when another instance holds the lock.
     private func consume(didProgress: () -> Void) async throws {
         // In any other state, the lock's holder can be this instance.
-        if statistics.withLock({ $0.state == .standby }), try await refresh(maximumAge: Self.claimInterval).isLocked {
-            return
-        }
+        let isStandby = statistics.withLock { $0.state == .standby }
+        if isStandby, try await refresh(maximumAge: Self.claimInterval / 2).isLocked { return }
         guard try await database.holdsLock(lockName) else { return }
         doubt()
         if !isPrepared.load(ordering: .relaxed) { try await consumer.prepare() }
         isPrepared.store(true, ordering: .relaxed)
-        var postponements = 0
+        reader.subscribe(consumer, loop)
+        defer { reader.unsubscribe(consumer) }
+        var postponedUntil = ContinuousClock.now
         // A connection that was replaced has lost the lock, so each batch claims it again.
         while try await database.holdsLock(lockName) {
             try await refresh(maximumAge: Self.refreshInterval)
@@ -122,11 +153,11 @@ final class FeedRunner: Sendable {
             }
             let events = batch.events.filter(consumer.eventTypes.contains)
             let canWait = !events.isEmpty && !batch.hasMore && events.allSatisfy(consumer.canWait)
-            if canWait, postponements < Self.postponementLimit, statistics.withLock({ $0.state == .consuming }) {
-                postponements += 1
+            if canWait, .now < postponedUntil, !loop.isHurried {
+                loop.hurry(after: postponedUntil - .now)
             } else {
-                postponements = 0
                 try await process(events, of: batch, after: current)
+                if !events.isEmpty { postponedUntil = .now + consumer.batchInterval * Self.postponement }
             }
             didProgress()
             let lag = batch.events.map(\.time).min().map { max(0, Int(services.now.timeIntervalSince($0))) }
@@ -134,8 +165,12 @@ final class FeedRunner: Sendable {
                 $0.state = .consuming
                 $0.lagSeconds = lag ?? 0
             }
-            let wasFree = batch.isShared && events.isEmpty && !hasDeferred
-            if !wasFree, !batch.hasMore { try await Task.sleep(for: consumer.batchInterval) }
+            guard !batch.hasMore else { continue }
+            if !batch.isShared || !events.isEmpty || hasDeferred { loop.setNextSpacing(consumer.batchInterval) }
+            // The batch can have met another stored position, and then is still to do.
+            if progress.withLock({ $0?.cursor.text }) != batch.next.text { loop.wake() }
+            if hasDeferred { loop.setNextInterval(Self.claimInterval) }
+            guard await loop.next() else { return }
         }
     }
 
@@ -192,9 +227,7 @@ final class FeedRunner: Sendable {
     /// Returns nil if the cluster can no longer continue from this position.
     private func read(after cursor: FeedCursor) async throws -> FeedWindow.Batch? {
         do {
-            // The first read returns at once, so that the state shows whether the position is usable.
-            let wait = statistics.withLock { $0.state != .consuming ? 0 : $0.deferred > 0 ? 1 : Self.waitSeconds }
-            return try await reader.read(after: cursor, for: consumer, waitSeconds: wait)
+            return try await reader.read(after: cursor, for: consumer)
         } catch let error as TandemError where error.status == 410 {
             services.failures.report("the feed consumer \(consumer.name) missed events and resynchronizes", error)
             return nil
@@ -213,9 +246,8 @@ final class FeedRunner: Sendable {
                 return true
             }
             group.addTask { [self] in
-                while (try? await database.holdsLock(lockName)) ?? true {
-                    try await Task.sleep(for: Self.claimInterval)
-                }
+                let checks = services.scheduler.loop("feed lock", every: Self.claimInterval)
+                while await checks.next(), (try? await database.holdsLock(lockName)) ?? true {}
                 return false
             }
             defer { group.cancelAll() }

@@ -48,14 +48,16 @@ package struct FileMove: Sendable {
         return "All files are in the database: \(moved) moved now, and \(unused) that nothing uses stay in the folder."
     }
 
-    func runUntilDone(_ failures: FailureLog) async -> String? {
-        repeat {
+    func runUntilDone(_ services: Services) async -> String? {
+        let attempts = services.scheduler.loop("file move", every: Self.retryInterval)
+        while await attempts.next() {
             do {
                 return try await run()
             } catch {
-                if !Task.isCancelled { failures.report("moving files into the database failed and will resume", error) }
+                guard !Task.isCancelled else { break }
+                services.failures.report("moving files into the database failed and will resume", error)
             }
-        } while (try? await Task.sleep(for: Self.retryInterval)) != nil
+        }
         return nil
     }
 

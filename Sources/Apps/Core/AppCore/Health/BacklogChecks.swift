@@ -83,9 +83,8 @@ struct BacklogChecks: Sendable {
         let rows = try await services.database.query(
             """
             SELECT kind, min(greatest(run_at, lease_until)) FROM jobs job
-            WHERE state = 'pending' AND kind = ANY(\(jobKinds)) AND run_at <= \(now) AND NOT EXISTS (
-                SELECT FROM jobs older
-                WHERE older.conversation = job.conversation AND older.id < job.id AND older.state = 'pending')
+            WHERE state = 'pending' AND kind = ANY(\(jobKinds)) AND run_at <= \(now)
+                AND \(sql: JobQueue.isFirstInLine)
             GROUP BY kind HAVING count(*) FILTER (WHERE lease_until > \(now)) = 0
             """)
         var oldest: [String: Date] = [:]

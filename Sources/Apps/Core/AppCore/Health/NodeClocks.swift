@@ -75,17 +75,17 @@ package final class NodeClocks: Sendable {
         }
     }
 
-    @Sendable func run() async {
+    func run(on scheduler: Scheduler) async {
         await withDiscardingTaskGroup { group in
-            for index in nodes.indices { group.addTask { await self.follow(index) } }
+            for index in nodes.indices { group.addTask { await self.follow(index, scheduler) } }
         }
     }
 
-    private func follow(_ index: Int) async {
-        while !Task.isCancelled {
-            let sample = await Self.sample(of: nodes[index])
-            if let sample { samples.withLock { $0[index] = sample } }
-            try? await Task.sleep(for: sample == nil ? Self.retryPause : Self.interval)
+    private func follow(_ index: Int, _ scheduler: Scheduler) async {
+        let loop = scheduler.loop("node clock", every: Self.interval)
+        await loop.run {
+            guard let sample = await Self.sample(of: nodes[index]) else { return loop.retry(after: Self.retryPause) }
+            samples.withLock { $0[index] = sample }
         }
     }
 

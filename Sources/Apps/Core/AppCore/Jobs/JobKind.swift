@@ -11,6 +11,8 @@ package struct JobKind: Sendable {
 
     package enum Outcome: Sendable, Equatable {
         case done
+        /// Runs the job again after its kind's interval.
+        case recur
         /// Runs the job again at this time; for timers whose deadline has moved.
         case again(at: Date)
     }
@@ -23,6 +25,8 @@ package struct JobKind: Sendable {
     }
 
     private static let longestBackOff: TimeInterval = 3_600
+    /// A recurring job that fails waits at most its interval, or this if that is shorter.
+    private static let recurringBackOff: TimeInterval = 5
 
     let name: String
     let guarantee: Guarantee
@@ -30,11 +34,16 @@ package struct JobKind: Sendable {
     let ownSlots: Int?
     /// A run is cancelled after this many seconds. A longer limit needs `ownSlots`.
     let timeLimit: TimeInterval
-    /// Whether a person waits for these jobs. They start on ``dueSignal(_:)`` and after each run, not only at the next
-    /// poll. With `ownSlots`, their lease is short and renewed while they run, so that another instance takes over
-    /// sooner.
+    /// Whether a person waits for these jobs. With `ownSlots`, they are not claimed in batches, and their lease is
+    /// short, so that another instance takes over sooner.
     let isInteractive: Bool
     let run: @Sendable (Job) async throws -> Outcome
+    /// The seconds between the runs of a recurring job.
+    private(set) var interval: TimeInterval?
+    /// Whether the ``JobDispatcher`` sees to it that a job with an empty key exists.
+    private(set) var isStanding = false
+    /// Whether its runs wait for outside input, as long polls do. ``Settling`` does not wait for them.
+    package var listens = false
 
     package init(
         _ name: String, _ guarantee: Guarantee, ownSlots: Int? = nil, timeLimit: TimeInterval = JobQueue.lease / 2,
@@ -48,8 +57,29 @@ package struct JobKind: Sendable {
         self.isInteractive = isInteractive
     }
 
-    /// Returns the signal to publish once a due job of an interactive kind is committed.
-    package static func dueSignal(_ name: String) -> Signal { Signal("due", on: "jobs/\(name)") }
+    /// A periodic duty that one instance does for all. A run returns ``Outcome/recur``, and is never given up.
+    /// - Parameter isPerKey: whether a feature schedules one for each of its records. Otherwise the kind has one job,
+    ///   with an empty key, which is scheduled again within ten minutes if it is missing.
+    package init(
+        _ name: String, every interval: TimeInterval, isPerKey: Bool = false, ownSlots: Int? = nil,
+        timeLimit: TimeInterval = JobQueue.lease / 2, isInteractive: Bool = false,
+        run: @escaping @Sendable (Job) async throws -> Outcome
+    ) {
+        self.init(
+            name, .atLeastOnce(attempts: .max), ownSlots: ownSlots, timeLimit: timeLimit, isInteractive: isInteractive,
+            run: run)
+        self.interval = interval
+        isStanding = !isPerKey
+    }
+
+    /// Returns the time of the next run, or nil if there is none.
+    package func nextRun(after outcome: Outcome, endedAt end: Date) -> Date? {
+        switch outcome {
+        case .done: nil
+        case .recur: interval.map { end + $0 }
+        case .again(let time): time
+        }
+    }
 
     /// The pause doubles from 2 s up to an hour.
     /// - Parameter jitter: from 0 to 1; lengthens the pause by up to a quarter, so that retries spread out.
@@ -60,7 +90,8 @@ package struct JobKind: Sendable {
     package func afterFailure(attempt: Int, now: Date, jitter: Double) -> AfterFailure {
         guard case .atLeastOnce(let attempts) = guarantee else { return .unknown }
         guard attempt < attempts else { return .dead }
-        return .retry(at: now + Self.backOff(attempt: attempt, jitter: jitter))
+        let limit = interval.map { max($0, Self.recurringBackOff) } ?? .infinity
+        return .retry(at: now + min(limit, Self.backOff(attempt: attempt, jitter: jitter)))
     }
 
     /// Whether a claim may run. It may not if earlier runs were interrupted and have used up the attempts.

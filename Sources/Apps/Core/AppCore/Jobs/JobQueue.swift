@@ -10,6 +10,14 @@ package struct JobQueue: Sendable {
         package let newest: Date
     }
 
+    /// The jobs of one kind that can be claimed now or soon.
+    struct Outlook: Decodable {
+        let kind: String
+        let isDue: Bool
+        /// When the next one becomes due, or its lease lapses.
+        let next: Date?
+    }
+
     package static let schema = """
         CREATE TABLE jobs (
             id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
@@ -32,11 +40,20 @@ package struct JobQueue: Sendable {
     /// Another instance takes a job over after this long.
     package static let lease: TimeInterval = 60
     private static let unconfirmedLimit = 100
+    /// Whether no older job of its conversation precedes the row `job`.
+    static let isFirstInLine: SQL = """
+        NOT EXISTS (
+            SELECT FROM jobs older
+            WHERE older.conversation = job.conversation AND older.id < job.id AND older.state = 'pending')
+        """
 
     let database: Database
     let clock: AppClock
+    private let didCommit: @Sendable (String, Date) -> Void
 
-    package init(database: Database, clock: AppClock) {
+    /// - Parameter didCommit: receives the kind and the time of newly scheduled jobs.
+    package init(database: Database, clock: AppClock, didCommit: @escaping @Sendable (String, Date) -> Void) {
+        self.didCommit = didCommit
         self.database = database
         self.clock = clock
     }
@@ -50,6 +67,7 @@ package struct JobQueue: Sendable {
         in transaction: (any SQLExecutor)? = nil
     ) async throws {
         try await insert("VALUES (\(kind), \(key), \(conversation), \(time), \(Trace.current?.id))", in: transaction)
+        announce(kind, at: time, in: transaction)
     }
 
     /// Does the same in one statement with the write that causes the job, which saves a transaction's round trips.
@@ -58,6 +76,7 @@ package struct JobQueue: Sendable {
         try await insert(
             "SELECT \(kind), \(key), NULL, \(time), \(Trace.current?.id) FROM (SELECT count(*) FROM cause) written",
             after: "WITH cause AS (\(sql: cause) RETURNING 1) ", in: nil)
+        announce(kind, at: time, in: nil)
     }
 
     /// Does the same for many keys in one statement. It sorts them, so that concurrent calls cannot deadlock.
@@ -66,6 +85,24 @@ package struct JobQueue: Sendable {
         try await insert(
             "SELECT \(kind), unnest(\(Set(keys).sorted())::text[]), NULL, \(time), \(Trace.current?.id)",
             in: transaction)
+        announce(kind, at: time, in: transaction)
+    }
+
+    /// Adds the kind's job with an empty key if it is missing, or brings it forward. It causes no further run.
+    func ensure(_ kind: String, dueBy time: Date) async throws {
+        try await database.query(
+            """
+            INSERT INTO jobs (kind, key, run_at) VALUES (\(kind), '', \(time))
+            ON CONFLICT (kind, key) WHERE state = 'pending'
+            DO UPDATE SET run_at = excluded.run_at WHERE jobs.run_at > excluded.run_at
+            """)
+    }
+
+    /// The wake-up follows the commit, because a `NOTIFY` within transactions makes them commit one at a time.
+    private func announce(_ kind: String, at time: Date, in transaction: (any SQLExecutor)?) {
+        // A transaction's jobs of one kind share a wake-up for each of the next few seconds.
+        let second = min(max(time.timeIntervalSince(clock.now), 0), 5).rounded(.up)
+        (transaction ?? database).afterCommit("job \(kind) \(second)") { [didCommit] in didCommit(kind, time) }
     }
 
     private func insert(_ rows: SQL, after prefix: SQL = "", in transaction: (any SQLExecutor)?) async throws {
@@ -89,14 +126,26 @@ package struct JobQueue: Sendable {
         try await transaction.query("DELETE FROM jobs WHERE conversation = ANY(\(conversations))")
     }
 
-    func dueKinds() async throws -> Set<String> {
+    /// Returns the kinds with jobs that can be claimed within this time.
+    func outlook(seconds: TimeInterval) async throws -> [Outlook] {
         let now = clock.now
-        let rows = try await database.query(
+        return try await database.query(
             """
-            SELECT DISTINCT kind FROM jobs WHERE state = 'pending' AND run_at <= \(now)
-              AND (lease_until IS NULL OR lease_until <= \(now))
-            """)
-        return Set(try rows.map { try $0.get("kind") })
+            SELECT kind, bool_or(free_at <= \(now)) AS is_due, min(free_at) FILTER (WHERE free_at > \(now)) AS next
+            FROM jobs, greatest(run_at, lease_until) AS free_at
+            WHERE state = 'pending' AND run_at <= \(now + seconds) AND free_at <= \(now + seconds) GROUP BY kind
+            """
+        ).decode()
+    }
+
+    /// Returns the kinds with a job that runs or is due.
+    func unfinishedKinds() async throws -> [String] {
+        try await database.query(
+            """
+            SELECT DISTINCT kind FROM jobs job
+            WHERE state = 'pending' AND run_at <= \(clock.now) AND \(sql: Self.isFirstInLine)
+            """
+        ).map { try $0.get("kind") }
     }
 
     /// Leases due jobs. The lease is committed before they run.
@@ -112,9 +161,7 @@ package struct JobQueue: Sendable {
                 SELECT id FROM jobs job
                 WHERE state = 'pending' AND kind = ANY(\(kinds)) AND run_at <= \(now)
                   AND (lease_until IS NULL OR lease_until <= \(expiry)) AND id <> ALL(\(running.map(\.sqlText)))
-                  AND NOT EXISTS (
-                    SELECT FROM jobs older
-                    WHERE older.conversation = job.conversation AND older.id < job.id AND older.state = 'pending')
+                  AND \(sql: Self.isFirstInLine)
                 ORDER BY run_at LIMIT \(limit) FOR UPDATE SKIP LOCKED)
             UPDATE jobs SET lease_until = \(now + lease), attempts = attempts + 1 FROM due WHERE jobs.id = due.id
             RETURNING jobs.id, kind, key, attempts, revision, trace_id
@@ -145,11 +192,9 @@ package struct JobQueue: Sendable {
 
     /// Records a successful run. A job that was scheduled again meanwhile stays due. Has no effect once another claim
     /// holds it.
-    package func finish(_ job: Job, _ outcome: JobKind.Outcome) async throws {
-        var next: Date?
-        switch outcome {
-        case .again(let time): next = time
-        case .done:
+    /// - Parameter next: the time of its next run, if it has one.
+    package func finish(_ job: Job, next: Date? = nil) async throws {
+        if next == nil {
             let deleted = try await database.query(
                 """
                 DELETE FROM jobs WHERE \(sql: isHeld(job)) AND revision = \(job.revision)

@@ -1,94 +1,95 @@
 import Database
 import Foundation
-import Logging
 import Synchronization
 
-/// Claims and runs the due jobs of the kinds that this instance knows.
+/// Claims and runs the due jobs of some kinds, when the ``JobDispatcher`` wakes it.
 package final class JobWorker: Sendable {
     private struct Unfinished: Error, CustomStringConvertible {
         let description: String
     }
 
-    package static let sharedSlots = 16
-    private static let pollInterval = Duration.milliseconds(500)
-    /// The pause while all slots are taken or more jobs are due.
-    private static let busyInterval = Duration.milliseconds(20)
+    private static let sharedSlots = 16
+    /// The survey wakes a worker that has due jobs, so it needs no rounds of its own.
+    private static let idleInterval = Duration.seconds(3_600)
+    /// Under load, the jobs of this time share one claim.
+    private static let batchSpacing = Duration.milliseconds(500)
+    /// The same for interactive jobs, and while more jobs are due than slots are free.
+    private static let busySpacing = Duration.milliseconds(20)
     /// The seconds of an interactive job's lease.
     private static let shortLease = 10.0
     /// A lease is renewed once this share of it has passed, and checked for that at this interval.
     private static let renewalShare = 0.15
     private static let renewalInterval = Duration.seconds(2)
 
+    let kinds: [String: JobKind]
+    let loop: Loop
     private let queue: JobQueue
-    private let kinds: [String: JobKind]
     private let slots: Int
-    private let lease: TimeInterval
-    private let failures: FailureLog
+    private let isInteractive: Bool
+    private let scheduler: Scheduler
     private let running = Mutex<Set<Int>>([])
-    private let wakeUps = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+    /// Whether the last round may have left due jobs for lack of slots.
+    private let isSaturated = Atomic(false)
 
-    package init(queue: JobQueue, kinds: [JobKind], slots: Int = sharedSlots, failures: FailureLog) {
-        self.slots = slots
-        lease = kinds.allSatisfy(\.isInteractive) ? Self.shortLease : JobQueue.lease
+    /// - Parameter kinds: one with its own slots, or any that share theirs.
+    package init(queue: JobQueue, kinds: [JobKind], scheduler: Scheduler) {
         self.queue = queue
         self.kinds = Dictionary(uniqueKeysWithValues: kinds.map { ($0.name, $0) })
-        self.failures = failures
+        self.scheduler = scheduler
+        slots = kinds[0].ownSlots ?? Self.sharedSlots
+        isInteractive = kinds.allSatisfy(\.isInteractive)
+        loop = scheduler.loop(
+            "job worker", every: Self.idleInterval, spacing: isInteractive ? Self.busySpacing : Self.batchSpacing,
+            waitsFirst: true)
     }
 
-    /// Returns one worker for each kind that has its own slots, and one for all others.
-    static func workers(for kinds: [JobKind], _ services: Services) -> [JobWorker] {
-        Dictionary(grouping: kinds) { $0.ownSlots == nil ? "" : $0.name }.values.map {
-            JobWorker(
-                queue: services.jobs, kinds: $0, slots: $0[0].ownSlots ?? sharedSlots, failures: services.failures)
-        }
-    }
+    var hasFreeSlot: Bool { running.withLock { $0.count < slots } }
 
-    /// Runs the workers. One query finds the due kinds for all of them, so that an idle instance costs little.
-    static func run(_ workers: [JobWorker], _ clocks: NodeClocks, _ services: Services) async {
+    private var lease: TimeInterval { isInteractive ? Self.shortLease : JobQueue.lease }
+    private var failures: FailureLog { scheduler.failures }
+
+    /// Runs jobs until the task is cancelled.
+    func run(_ clocks: NodeClocks, didRun: @escaping @Sendable () -> Void) async {
         await withDiscardingTaskGroup { group in
-            for worker in workers { group.addTask { await worker.run(wokenBy: services.hub, clocks) } }
-            repeat {
-                do {
-                    let due = try await services.jobs.dueKinds()
-                    for worker in workers where worker.kinds.keys.contains(where: due.contains) {
-                        worker.wakeUps.continuation.yield()
-                    }
-                } catch {
-                    services.failures.report("jobs cannot be claimed", error)
-                }
-            } while await SharedTicks.sleep(upTo: pollInterval)
-        }
-    }
-
-    private func run(wokenBy hub: Hub, _ clocks: NodeClocks) async {
-        let (wakeUps, wake) = wakeUps
-        let subscriptions = kinds.values.filter(\.isInteractive).map { kind in
-            hub.subscribe(to: JobKind.dueSignal(kind.name).topic) { _ in wake.yield() }
-        }
-        defer { withExtendedLifetime(subscriptions) {} }
-        await withDiscardingTaskGroup { group in
-            for await _ in wakeUps where !Task.isCancelled {
-                let current = running.withLock { $0 }
-                let free = slots - current.count
-                var jobs: [Job] = []
-                do {
-                    if free > 0, clocks.allowsJobs {
-                        jobs = try await queue.claim(
-                            kinds: Array(kinds.keys), limit: free, lease: lease, running: current)
-                    }
-                } catch {
-                    failures.report("jobs cannot be claimed", error)
-                }
-                for job in jobs {
+            while await loop.next() {
+                for job in await claim(clocks) {
                     running.withLock { _ = $0.insert(job.id) }
                     group.addTask {
                         await Trace(id: job.traceId).run { await self.perform(job) }
-                        self.running.withLock { _ = $0.remove(job.id) }
-                        if self.kinds[job.kind]?.isInteractive == true { wake.yield() }
+                        self.release(job)
+                        didRun()
                     }
                 }
-                if jobs.count == free, (try? await Task.sleep(for: Self.busyInterval)) != nil { wake.yield() }
             }
+        }
+    }
+
+    private func claim(_ clocks: NodeClocks) async -> [Job] {
+        guard clocks.allowsJobs else {
+            loop.retry(after: Self.batchSpacing)
+            return []
+        }
+        // Set first, so that a slot that becomes free during the claim causes another round.
+        isSaturated.store(true, ordering: .sequentiallyConsistent)
+        let current = running.withLock { $0 }
+        let free = slots - current.count
+        guard free > 0 else { return [] }
+        do {
+            let jobs = try await queue.claim(kinds: Array(kinds.keys), limit: free, lease: lease, running: current)
+            isSaturated.store(jobs.count == free, ordering: .sequentiallyConsistent)
+            return jobs
+        } catch {
+            if !Task.isCancelled { failures.report("jobs cannot be claimed", error) }
+            return []
+        }
+    }
+
+    private func release(_ job: Job) {
+        running.withLock { _ = $0.remove(job.id) }
+        if isInteractive {
+            loop.wake()
+        } else if isSaturated.load(ordering: .sequentiallyConsistent) {
+            loop.hurry(after: Self.busySpacing)
         }
     }
 
@@ -100,6 +101,7 @@ package final class JobWorker: Sendable {
         // The claim may have waited for a standby, or this process may have been frozen since.
         if needsRenewal(claimed), (try? await queue.extend(&renewed, by: lease)) != true { return }
         let job = renewed
+        let (startTime, start) = (queue.clock.now, ContinuousClock.now)
         let run = Task {
             guard kind.allows(attempt: job.attempt) else {
                 throw Unfinished(description: "the last run was interrupted")
@@ -113,7 +115,10 @@ package final class JobWorker: Sendable {
         renewal.cancel()
         let held = await renewal.value
         switch result {
-        case .success(let outcome): try? await queue.database.retrying { try await queue.finish(held, outcome) }
+        case .success(let outcome):
+            // A jump of the clock during the run must not postpone the next one.
+            let next = kind.nextRun(after: outcome, endedAt: startTime + start.duration(to: .now) / .seconds(1))
+            try? await queue.database.retrying { try await queue.finish(held, next: next) }
         case .failure(let error):
             let next = kind.afterFailure(attempt: job.attempt, now: queue.clock.now, jitter: .random(in: 0...1))
             // A run that a shutdown or takeover interrupts is no failure if it will be repeated.
@@ -129,7 +134,8 @@ package final class JobWorker: Sendable {
     /// Runs until it is cancelled or the job is gone, and returns the job with its last lease.
     private func renewLease(of claimed: Job, onTakeover: () -> Void) async -> Job {
         var job = claimed
-        while (try? await Task.sleep(for: Self.renewalInterval)) != nil {
+        let checks = scheduler.loop("job lease", every: Self.renewalInterval, waitsFirst: true)
+        while await checks.next() {
             guard needsRenewal(job), queue.database.isResponding else { continue }
             guard (try? await queue.extend(&job, by: lease)) == false else { continue }
             // A job that vanishes during its lease was deleted, and its run continues.

@@ -6,6 +6,7 @@ enum RepeatableRoutes {
         /app-configuration/apply /application-backups /application-restores/{id}/finish /application-restores/{id}/rows
         /bot-analyses /bot-example-previews /bot-language-checks /bot-test-runs /bot-trials /campaigns/{id}/start
         /campaigns/{id}/stop /capture-points/{id}/preview /capture-points/{id}/test /carrier-accounts/{id}/portability
+        /cluster/test-clock/settle
         /cobrowse-sessions/{id}/snapshot /consents /contact-erasures /contact-file-previews
         /conversations/{id}/contact/suggestions /conversations/{id}/files
         /conversations/{id}/files/{fileId}/mail/remote-pictures /conversations/{id}/labels

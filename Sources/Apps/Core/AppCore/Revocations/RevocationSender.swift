@@ -19,22 +19,11 @@ struct RevocationSender: Sendable {
 
     /// Copies all other decisions, on one instance, until the task is cancelled.
     @Sendable func run() async {
-        let (wakeUps, wake) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
-        let subscription = services.hub.subscribe(to: Self.signal.topic) { _ in wake.yield() }
-        defer { withExtendedLifetime(subscription) {} }
-        async let _: Void = {
-            while (try? await Task.sleep(for: Self.interval)) != nil { wake.yield() }
-        }()
-        for await _ in wakeUps where !Task.isCancelled {
+        let loop = services.scheduler.loop("revocations", every: Self.interval, waitsFirst: true)
+        await loop.woken(by: Self.signal.topic, on: services.hub).run {
             do {
                 if try await services.database.holdsLock(Self.signal.topic) { try await send(since: .distantPast) }
-            } catch DatabaseError.unavailable {
-                continue
-            } catch {
-                if !Task.isCancelled {
-                    services.failures.report("revocations cannot be stored in the cluster yet", error)
-                }
-            }
+            } catch DatabaseError.unavailable {}
         }
     }
 

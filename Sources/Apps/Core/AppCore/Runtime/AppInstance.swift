@@ -57,7 +57,7 @@ package struct AppInstance: Service {
         // PostgreSQL stops last: leaving this scope cancels it and waits for it.
         async let _: Void? = postgres?.run()
         // It starts first, because a frozen instance can hold a lock that the migrations need.
-        async let _: Void = DatabaseMonitor(database, logger: logger).run()
+        async let _: Void = DatabaseMonitor(database, logger: logger).run(on: services.scheduler)
         let registry = try await install(services)
         let startup = DatabaseStartup(migrations + [BackupScope.ownMigrations], registry, services)
         let isPrepared = try await cancelWhenGracefulShutdown { try await startup.attempt(for: databaseWait) }
@@ -111,12 +111,8 @@ package struct AppInstance: Service {
 
     private func install(_ services: Services) async throws -> Registry {
         var registry = Registry()
-        if hasTestClock {
-            let clock = try TestClock(services)
-            await clock.synchronize()
-            registry.routes.append(clock.route)
-            registry.essentialTasks.append(clock.run)
-        }
+        let testClock = hasTestClock ? try TestClock(services) : nil
+        await testClock?.synchronize()
         for feature in features where feature.isRequired || settings.parts?.contains(feature.name) ?? true {
             try await feature.install(in: &registry, services)
         }
@@ -135,7 +131,7 @@ package struct AppInstance: Service {
         registry.jobs.append(Revocations(services).backfill)
         if let move = FileMove(scope, services) {
             registry.backgroundTasks.append {
-                if let summary = await move.runUntilDone(services.failures) { logger.notice("\(summary)") }
+                if let summary = await move.runUntilDone(services) { logger.notice("\(summary)") }
             }
         }
         registry.routes.append(BrowserErrors().route)
@@ -145,17 +141,19 @@ package struct AppInstance: Service {
         services.otherReferenceSources.withLock { [sources = registry.referenceSources] in $0 = sources }
         registry.routes += BatchRoutes(kinds: registry.batchKinds).routes
         registry.routes.append(NameRoutes(kinds: registry.batchKinds).route)
+        let feed = FeedRunner.install(in: &registry, erasure, services)
+        if let testClock {
+            registry.routes += testClock.routes(feed: feed)
+            registry.essentialTasks.append(testClock.run)
+        }
         registry.routes.append(OpenAPIDocument.route(describing: registry.routes, registry.sockets))
-        let workers = JobWorker.workers(for: registry.jobs, services)
-        let clocks = services.nodeClocks
-        services.health.register(clocks.check)
-        registry.essentialTasks.append(clocks.run)
-        registry.backgroundTasks.append { await JobWorker.run(workers, clocks, services) }
-        FeedRunner.install(in: &registry, erasure, services)
+        services.health.register(services.nodeClocks.check)
+        registry.backgroundTasks.append { [kinds = registry.jobs] in await services.jobDispatcher.run(kinds, services) }
         registry.essentialTasks += [
             services.hub.exchangeSignals,
             services.followDatabase,
-            { await services.rightsRelay.run { services.hasDatabase } },
+            { await services.nodeClocks.run(on: services.scheduler) },
+            { await services.rightsRelay.run(on: services.scheduler) { services.hasDatabase } },
             {
                 let client = services.cluster.client(forChannel: "events").onReservedConnections()
                 await services.hub.followConversations(client, services.failures)

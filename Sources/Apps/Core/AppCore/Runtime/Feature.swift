@@ -57,9 +57,9 @@ package struct Registry {
     package var sockets: [SocketRoute] = []
     package var jobs: [JobKind] = []
     package var feedConsumers: [any FeedConsumer] = []
-    /// Loops that run from the end of the migrations until they are cancelled.
+    /// Tasks that run from the end of the migrations until they are cancelled. A periodic one runs a ``Loop``.
     package var backgroundTasks: [@Sendable () async -> Void] = []
-    /// Loops that also run on an instance that has not reached PostgreSQL yet.
+    /// Tasks that also run on an instance that has not reached PostgreSQL yet.
     package var essentialTasks: [@Sendable () async -> Void] = []
     /// Steps that run after the migrations. They are repeated if PostgreSQL fails meanwhile.
     package var startupSteps: [@Sendable () async throws -> Void] = []

@@ -4,7 +4,7 @@ import Foundation
 extension Services {
     /// Receives an update at each check that finds no database.
     private static let outageTopic = "outage"
-    private static let outageCheckInterval = Duration.milliseconds(200)
+    private static let outageCheckInterval = Duration.milliseconds(250)
 
     /// Whether PostgreSQL accepts writes and has this release's tables.
     package var hasDatabase: Bool { !database.awaitsMigration && !database.isAway }
@@ -19,7 +19,7 @@ extension Services {
     @Sendable func followDatabase() async {
         servingSince.withLock { $0 = now }
         var hadDatabase = hasDatabase
-        repeat {
+        await scheduler.loop("outages", every: Self.outageCheckInterval).run {
             if hasDatabase != hadDatabase {
                 hadDatabase.toggle()
                 hub.deliver(.signal(Signal("changed", on: Hub.databaseTopic)), to: Hub.databaseTopic)
@@ -28,7 +28,7 @@ extension Services {
                 outageSeenAt.withLock { $0 = now }
                 hub.deliver(.reset, to: Self.outageTopic)
             }
-        } while await SharedTicks.sleep(upTo: Self.outageCheckInterval)
+        }
     }
 
     /// Runs work that has a fallback, without waiting for the timeouts of a database that does not respond.

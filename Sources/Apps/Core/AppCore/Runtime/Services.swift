@@ -23,6 +23,7 @@ package final class Services: Sendable {
     package let outbound: OutboundClient
     package let hub: Hub
     package let rightsRelay: RightsRelay
+    package let scheduler: Scheduler
     package let jobs: JobQueue
     package let failures: FailureLog
     /// The permissions of all features.
@@ -31,6 +32,7 @@ package final class Services: Sendable {
     package let health = HealthChecks()
     let organizationZone = OrganizationZone()
     let featureUsage = FeatureUsage()
+    let jobDispatcher: JobDispatcher
     let policy: APIPolicy
     let limiter: ClientLimiter
     let admission: AdmissionGate
@@ -63,15 +65,17 @@ package final class Services: Sendable {
         nodeClocks = NodeClocks(
             servers: hasTestClock ? [] : settings.cluster.nodes, authorityFile: settings.cluster.authority)
         failures = FailureLog(logger: logger)
+        scheduler = Scheduler(failures: failures)
         files = try Self.mainStore(settings.files, database)
         cluster = try ClusterGateway(settings, clock: clock, logger: logger)
-        activity = SharedActivity(cluster, failures: failures)
+        activity = SharedActivity(cluster, scheduler: scheduler)
         signer = try Signer(keyFile: settings.keys.secret)
         secrets = SecretBox(signer: signer)
         outbound = OutboundClient(policy: AddressPolicy(allowing: settings.outbound.allowedNetworks))
         hub = Hub(listener: NotificationListener(database), clock: clock)
         rightsRelay = RightsRelay(hub: hub, clock: clock, cluster: cluster, secrets: secrets, failures: failures)
-        jobs = JobQueue(database: database, clock: clock)
+        jobDispatcher = JobDispatcher(hub: hub, clock: clock, scheduler: scheduler)
+        jobs = JobQueue(database: database, clock: clock, didCommit: jobDispatcher.didCommit)
     }
 
     package var now: Date { clock.now }

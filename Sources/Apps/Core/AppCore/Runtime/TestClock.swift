@@ -18,6 +18,11 @@ struct TestClock: Sendable {
         let now: Date
     }
 
+    private struct SettlingLimit: APIModel {
+        static let rules = ["timeoutSeconds": FieldRule(.integer(1...50))]
+        let timeoutSeconds: Int
+    }
+
     private static let path = ["cluster", "test-clock"]
     private static let syncInterval = Duration.seconds(1)
 
@@ -31,7 +36,17 @@ struct TestClock: Sendable {
         nodes = cluster.nodes.map { TandemClient(servers: [$0], token: token, authorityFile: cluster.authority) }
     }
 
-    var route: Route {
+    func routes(feed: [FeedRunner]) -> [Route] {
+        let settling = Route(
+            .post, "/cluster/test-clock/settle", "Wait for background work", access: .permission(.moveTestClock)
+        ) { (_: Call, _: Principal, limit: SettlingLimit) in
+            try await Settling(feed: feed, services).wait(upTo: .seconds(limit.timeoutSeconds))
+            return NoContent()
+        }
+        return [jump, settling]
+    }
+
+    private var jump: Route {
         Route(.post, "/cluster/test-clock", "Move all clocks forward", access: .permission(.moveTestClock)) {
             (_: Call, _: Principal, advance: ClockAdvance) in
             guard await synchronize(advancing: Double(advance.advanceSeconds)) else {
@@ -42,8 +57,8 @@ struct TestClock: Sendable {
     }
 
     /// Follows moves made through other instances, and brings restarted nodes up to date.
-    func run() async {
-        repeat { await synchronize() } while (try? await Task.sleep(for: Self.syncInterval)) != nil
+    @Sendable func run() async {
+        await services.scheduler.loop("test clock", every: Self.syncInterval).run { await synchronize() }
     }
 
     /// Returns false if no node could be reached.
@@ -63,6 +78,7 @@ struct TestClock: Sendable {
             }
         }
         let target = max(highest, services.clock.offsetSeconds) + seconds
+        let isJump = target > services.clock.offsetSeconds
         // This clock moves first, so that the tokens signed from now on are valid at the nodes' new time.
         services.clock.move(toOffset: target)
         await withDiscardingTaskGroup { group in
@@ -70,6 +86,7 @@ struct TestClock: Sendable {
                 group.addTask { _ = try? await node.post(Self.path, NodeClock(offsetSeconds: target), as: Empty.self) }
             }
         }
+        if isJump { services.scheduler.hurryClockFollowers() }
         return true
     }
 }

@@ -58,7 +58,7 @@ package final class RightsRelay: Sendable {
     }
 
     /// Stores and reads signals until the task is cancelled.
-    func run(hasDatabase: @Sendable () -> Bool) async {
+    func run(on scheduler: Scheduler, hasDatabase: @Sendable () -> Bool) async {
         async let _: Void = send()
         let outages = hub.subscribe(to: Hub.databaseTopic) { [reads] in
             if case .signal = $0 { reads.continuation.yield() }
@@ -66,7 +66,8 @@ package final class RightsRelay: Sendable {
         defer { withExtendedLifetime(outages) {} }
         if !hasDatabase() { reads.continuation.yield() }
         for await _ in reads.stream {
-            repeat { await read() } while (try? await Task.sleep(for: Self.interval)) != nil && !hasDatabase()
+            let loop = scheduler.loop("rights relay", every: Self.interval, waitsFirst: true)
+            repeat { await read() } while await loop.next() && !hasDatabase()
             state.withLock { $0.clearFailure() }
         }
     }

@@ -99,10 +99,10 @@ package final class StandbyCopy<Value: Sendable>: Sendable {
     }
 
     private func requestRenewals() async {
-        repeat {
+        await services.scheduler.loop("standby copy", every: Self.renewalInterval).run {
             entries.withLock { $0.request(nil) }
             wakeUps.continuation.yield()
-        } while (try? await Task.sleep(for: Self.renewalInterval)) != nil
+        }
     }
 
     private func receive(_ update: Hub.Update, detail: String) {

@@ -18,7 +18,7 @@ final class ProgressTracker: Sendable {
 
     /// Runs until it is cancelled. The next update makes up for one that fails.
     func keepSaving() async {
-        while (try? await Task.sleep(for: Self.interval)) != nil {
+        await store.services.scheduler.loop("import progress", every: Self.interval, waitsFirst: true).run {
             let stops = try? await store.renew(latest.withLock { $0 })
             if stops == true { isStopped.store(true, ordering: .relaxed) }
         }

@@ -26,7 +26,7 @@ struct BreakageWatch {
         [
             JobKind(Self.usersJob, .atLeastOnce(attempts: .max)) { try await findUsers(ofChanged: $0.key) },
             JobKind(Self.inspectionJob, .atLeastOnce(attempts: .max)) { _ in try await inspect() },
-            JobKind(Self.sweepJob, .atLeastOnce(attempts: .max)) { _ in try await sweep() },
+            JobKind(Self.sweepJob, every: Self.sweepInterval) { _ in try await sweep() },
         ]
     }
 
@@ -68,7 +68,7 @@ struct BreakageWatch {
             names += try await source.allIDs().map { "\(source.kind.id)/\($0)" }
         }
         try await enqueue(names)
-        return .again(at: services.now + Self.sweepInterval)
+        return .recur
     }
 
     private func enqueue(_ names: [String], dequeuing ids: [Int] = []) async throws {

@@ -18,14 +18,10 @@ struct InboxNotifier: Sendable {
     }
 
     @Sendable func run() async {
-        let changes = WakeUps(every: Self.interval, signals: (services.hub, ConfigurationStore<AlertDestination>.topic))
-        while await changes.next() {
-            do {
-                let active = try await destinations.refresh()
-                if active.isEmpty { changes.rest() } else { try await sendAll(to: active) }
-            } catch {
-                services.failures.report("alerts cannot be read for delivery", error)
-            }
+        let loop = services.scheduler.loop("alert delivery", every: Self.interval, followsClock: true)
+        await loop.woken(by: ConfigurationStore<AlertDestination>.topic, on: services.hub).run {
+            let active = try await destinations.refresh()
+            if active.isEmpty { loop.setNextInterval(Loop.restInterval) } else { try await sendAll(to: active) }
         }
     }
 

@@ -16,7 +16,7 @@ struct OutageNotifier: Sendable {
     @Sendable func run() async {
         var states: [String: Announcements] = [:]
         var covered: Set<String> = []
-        while await SharedTicks.sleep(upTo: Self.interval) {
+        await services.scheduler.loop("outage notices", every: Self.interval, waitsFirst: true).run {
             let isDown = !monitor.isDatabaseUp
             let announced = publish(states, isDown: isDown)
             // The last result stays after the outage, while its alert is ending.

@@ -20,6 +20,8 @@ final class HealthMonitor: Sendable {
     private let roster: InstanceRoster
     private let services: Services
     private let interval: Duration
+    /// Follows each observation.
+    private let inboxUpdates: Loop
     private let state: Mutex<State>
 
     init(_ roster: InstanceRoster, _ services: Services) {
@@ -27,6 +29,7 @@ final class HealthMonitor: Sendable {
         self.services = services
         let delay = Duration.seconds(services.settings.health.alertSeconds)
         interval = min(.seconds(5), delay / 2)
+        inboxUpdates = services.scheduler.loop("health alerts", every: .seconds(60), waitsFirst: true)
         state = Mutex(State(history: ProblemHistory(raiseDelay: delay)))
     }
 
@@ -36,18 +39,16 @@ final class HealthMonitor: Sendable {
 
     @Sendable func observe() async {
         let start = ContinuousClock.now
-        repeat {
+        await services.scheduler.loop("health checks", every: interval).run {
             let status = roster.status(with: await services.health.results(inBackground: true))
             record(status, now: start.duration(to: .now))
-        } while (try? await Task.sleep(for: interval)) != nil
+            inboxUpdates.wake()
+        }
     }
 
     @Sendable func updateInbox() async {
         try? await roster.prune()
-        while (try? await Task.sleep(for: interval)) != nil {
-            guard isDatabaseUp else { continue }
-            do { try await reconcile() } catch { services.failures.report("health alerts cannot be stored", error) }
-        }
+        await inboxUpdates.run { if isDatabaseUp { try await reconcile() } }
         // The stop does not wait for a frozen server: cancelling the timer ends the wait as soon as the row is written.
         let timer = Task { try? await Task.sleep(for: .seconds(2)) }
         Task {

@@ -25,16 +25,10 @@ struct AlertEmails: Sendable {
     private var outbox: Outbox { Outbox(services) }
 
     var jobs: [JobKind] {
-        let collection = JobKind(Self.collectionJob, .atLeastOnce(attempts: .max), ownSlots: 1) { _ in
-            do {
-                let due = try await subscriptions.next(limit: Self.batchSize)
-                if due.isEmpty { return .done }
-                for subscription in due { try await collect(for: subscription) }
-            } catch {
-                // The worker's back-off would delay alerts for up to an hour after an outage.
-                services.failures.report("alerts cannot be collected for email", error)
-            }
-            return .again(at: services.now + Self.interval)
+        let collection = JobKind(Self.collectionJob, every: Self.interval, ownSlots: 1) { _ in
+            let due = try await subscriptions.next(limit: Self.batchSize)
+            for subscription in due { try await collect(for: subscription) }
+            return due.isEmpty ? .done : .recur
         }
         let delivery = Delivery.job(Self.deliveryJob, retryingFor: Self.retryTime, services) { email, user, _ in
             try await write(email, to: user)

@@ -20,8 +20,8 @@ struct Indexer: Sendable {
     private var queue: IndexQueue { IndexQueue(services) }
 
     func run() async {
-        let rounds = WakeUps(every: Self.interval, signals: (services.hub, IndexScan.signal.topic))
-        while await rounds.next() {
+        let loop = services.scheduler.loop("search index", every: Self.interval, followsClock: true)
+        await loop.woken(by: IndexScan.signal.topic, on: services.hub).run {
             var hasMore = services.hasDatabase
             while hasMore, !Task.isCancelled {
                 let hasScanned = await attempt { try await IndexScan(services: services).advance() }

@@ -18,17 +18,13 @@ struct InboxTransfer: Sendable {
 
     @Sendable func run() async {
         var idleUntil = ContinuousClock.now
-        while await SharedTicks.sleep(upTo: Self.tick) {
-            guard .now >= idleUntil || JourneyInbox.lastWrite.map({ .now < $0 + Self.attention }) == true else {
-                continue
-            }
+        let loop = services.scheduler.loop("journey inbox", every: Self.tick, followsClock: true)
+        await loop.run {
+            let isActive = JourneyInbox.lastWrite.map { .now < $0 + Self.attention } ?? false
+            guard isActive || loop.isHurried || .now >= idleUntil else { return }
             idleUntil = .now + Self.idlePause
-            do {
-                while try await !services.database.query(ready(limit: 1)).isEmpty {
-                    guard try await services.database.transaction(transfer) == Self.batchLimit else { break }
-                }
-            } catch {
-                if !Task.isCancelled { services.failures.report("journey events were not stored; retrying", error) }
+            while try await !services.database.query(ready(limit: 1)).isEmpty {
+                guard try await services.database.transaction(transfer) == Self.batchLimit else { break }
             }
         }
     }

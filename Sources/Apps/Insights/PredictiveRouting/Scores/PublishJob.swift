@@ -31,12 +31,10 @@ struct PublishJob: Sendable {
 
     /// Publishes again if the table is gone, as after a restore of the cluster alone, which would spoil a trial.
     var check: JobKind {
-        JobKind(Self.checkName, .atLeastOnce(attempts: .max)) { job in
+        JobKind(Self.checkName, every: Self.checkInterval, isPerKey: true) { job in
             guard let settings = try await store.document(job.key, in: services.database), settings.mode != .off
             else { return .done }
-            guard try await services.predictiveClient.scoreStatus(ofQueue: job.key) == nil else {
-                return .again(at: services.now + Self.checkInterval)
-            }
+            guard try await services.predictiveClient.scoreStatus(ofQueue: job.key) == nil else { return .recur }
             try await schedule(Self.name, for: job.key, at: services.now)
             return .done
         }

@@ -36,9 +36,9 @@ struct AgentGroups {
     }
 
     var job: JobKind {
-        JobKind(Self.jobName, .atLeastOnce(attempts: .max)) { _ in
+        JobKind(Self.jobName, every: Self.interval) { _ in
             try await store(read())
-            return .again(at: services.now + Self.interval)
+            return .recur
         }
     }
 

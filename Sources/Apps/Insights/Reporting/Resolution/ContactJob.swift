@@ -12,9 +12,9 @@ struct ContactJob: Sendable {
     let services: Services
 
     var kind: JobKind {
-        JobKind(Self.name, .atLeastOnce(attempts: 1_000)) { _ in
+        JobKind(Self.name, every: 86_400) { _ in
             let hasMore = try await completeNextPage() ? true : try await removeExpiredLinks()
-            return .again(at: services.now + (hasMore ? 0 : 86_400))
+            return hasMore ? .again(at: services.now) : .recur
         }
     }
 

@@ -14,7 +14,7 @@ struct LeaderMerge: Sendable {
     private static let jobName = "contactLists.mergeLeaders"
     /// One run covers the requests of this time.
     private static let delay: TimeInterval = 5
-    private static let searchPause = Duration.seconds(600)
+    private static let searchInterval = Duration.seconds(600)
 
     let stores: CampaignStores
     private var database: Database { stores.services.database }
@@ -32,15 +32,10 @@ struct LeaderMerge: Sendable {
 
     /// Schedules the lists that an earlier release has written to, until the task is cancelled.
     @Sendable func findEarlierLists() async {
-        while !Task.isCancelled {
-            do {
-                for row in try await database.query("SELECT DISTINCT list FROM contact_batches WHERE growth IS NULL") {
-                    try await Self.schedule(row.get("list"), stores.services, in: database)
-                }
-            } catch {
-                stores.services.failures.report("contact lists could not be prepared for campaigns", error)
+        await stores.services.scheduler.loop("earlier contact lists", every: Self.searchInterval).run {
+            for row in try await database.query("SELECT DISTINCT list FROM contact_batches WHERE growth IS NULL") {
+                try await Self.schedule(row.get("list"), stores.services, in: database)
             }
-            try? await Task.sleep(for: Self.searchPause)
         }
     }
 

@@ -75,8 +75,8 @@ package final class DoNotCallCache: Sendable {
         ]
         defer { withExtendedLifetime(subscriptions) {} }
         var pause = RetryPause(first: .seconds(1), longest: .seconds(10))
-        repeat {
-            guard services.database.isResponding, state.withLock({ $0.nextRead <= .now }) else { continue }
+        await services.scheduler.loop("do-not-call copy", every: Self.interval).run {
+            guard services.database.isResponding, state.withLock({ $0.nextRead <= .now }) else { return }
             do {
                 try await refresh()
                 pause.reset()
@@ -84,7 +84,7 @@ package final class DoNotCallCache: Sendable {
                 state.withLock { $0.nextRead = .now + pause.next() }
                 if !Task.isCancelled { services.failures.report("the do-not-contact lists were not copied", error) }
             }
-        } while (try? await Task.sleep(for: Self.interval)) != nil
+        }
     }
 
     /// Additions can precede the first signal, and a further outage the next read.

@@ -16,7 +16,8 @@ struct CampaignJob: Sendable {
     }
 
     var kind: JobKind {
-        JobKind(Self.name, .atLeastOnce(attempts: .max), ownSlots: 4, timeLimit: 900, isInteractive: true) { job in
+        JobKind(Self.name, every: Self.interval, isPerKey: true, ownSlots: 4, timeLimit: 900, isInteractive: true) {
+            job in
             do { return try await run(job.key) } catch  where !Task.isCancelled {
                 // A growing back-off would delay the campaign long after an outage.
                 stores.services.failures.report("a campaign could not be advanced", error)
@@ -30,7 +31,6 @@ struct CampaignJob: Sendable {
 
     static func wake(_ id: String, _ services: Services, in transaction: Transaction) async throws {
         try await services.jobs.schedule(name, key: id, at: services.now, in: transaction)
-        try await services.hub.publish(JobKind.dueSignal(name), onCommitOf: transaction)
     }
 
     private func run(_ id: String) async throws -> JobKind.Outcome {
@@ -44,6 +44,6 @@ struct CampaignJob: Sendable {
             for runner in runners { try await runner.work(on: plan) }
         }
         try await runs.completeIfDone(plan)
-        return .again(at: services.now + Self.interval)
+        return .recur
     }
 }

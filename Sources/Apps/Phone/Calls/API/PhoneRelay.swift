@@ -65,16 +65,8 @@ struct PhoneRelay: Sendable {
 
     /// Responds to other instances until the task is cancelled.
     @Sendable func serve() async {
-        let changes = Changes()
-        let isDue = Atomic(true)
-        let subscription = services.hub.subscribe(to: Self.topic) { _ in
-            isDue.store(true, ordering: .relaxed)
-            changes.notify()
-        }
-        defer { withExtendedLifetime(subscription) {} }
-        while (try? await changes.wait(
-            upTo: .seconds(Self.heartbeat), until: { isDue.exchange(false, ordering: .relaxed) })) != nil
-        {
+        let loop = services.scheduler.loop("phone requests", every: .seconds(Self.heartbeat))
+        await loop.woken(by: Self.topic, on: services.hub).run {
             let now = services.now
             // After waiting for another machine's claim, PostgreSQL checks only the updated row, `taken`, again.
             let rows = try? await services.database.query(

@@ -11,7 +11,11 @@ extension Exchange {
         /// Runs only on request.
         case callbacks
 
-        fileprivate var interval: Duration {
+        static func loops(on scheduler: Scheduler) -> [PeriodicTask: Loop] {
+            allCases.reduce(into: [:]) { $0[$1] = scheduler.loop("phone \($1)", every: $1.interval, waitsFirst: true) }
+        }
+
+        private var interval: Duration {
             [.browsers, .passwords, .heartbeat, .relay].contains(self) ? .seconds(2) : .seconds(10)
         }
     }
@@ -19,20 +23,16 @@ extension Exchange {
     /// With more changed users, one signal refreshes all phones.
     private static let singleRefreshLimit = 1_000
 
-    func request(_ task: PeriodicTask) {
-        dueTasks.withLock { _ = $0.insert(task) }
-        taskChanges.notify()
-    }
+    func request(_ task: PeriodicTask) { taskLoops[task]?.hurry() }
 
-    func repeating(_ task: PeriodicTask) async {
+    func repeating(_ task: PeriodicTask, in loop: Loop) async {
         let subscriptions = task == .configuration ? plans.subscribe { self.request(.configuration) } : []
         defer { withExtendedLifetime(subscriptions) {} }
         var unfinishedPayments: Date? = task == .health ? services.now : nil
         var round = 0
         var announced: DialPlan?
-        while let isRequested = try? await taskChanges.wait(
-            upTo: task.interval, until: { dueTasks.withLock { $0.remove(task) != nil } })
-        {
+        while await loop.next() {
+            let isRequested = loop.isHurried
             round += 1
             do {
                 switch task {

@@ -61,8 +61,7 @@ final class Exchange: Sendable {
     /// Whether the first attempt to connect to Asterisk has ended. Until then, its calls and browsers are unknown.
     let hasStarted = Atomic(false)
     let startChanges = Changes()
-    let taskChanges = Changes()
-    let dueTasks = Mutex<Set<PeriodicTask>>([])
+    let taskLoops: [PeriodicTask: Loop]
     let offlineTrunks = Mutex<Set<String>>([])
     let registrations = Mutex(Registrations())
     let withdrawnLogins = Mutex(WithdrawnLogins())
@@ -81,6 +80,7 @@ final class Exchange: Sendable {
     init(_ services: Services, folder: AsteriskFolder) throws {
         self.services = services
         self.folder = folder
+        taskLoops = PeriodicTask.loops(on: services.scheduler)
         load = Mutex(Load(folder.settings))
         ari = ARIClient(port: folder.settings.ariPort, password: try folder.prepare())
         passwords = PasswordGuard(folder, log: services.failures)
@@ -138,7 +138,7 @@ final class Exchange: Sendable {
             group.addTask { await self.followAsterisk() }
             group.addTask { await self.followCluster() }
             group.addTask { await self.dialer.run() }
-            for task in PeriodicTask.allCases { group.addTask { await self.repeating(task) } }
+            for (task, loop) in taskLoops { group.addTask { await self.repeating(task, in: loop) } }
         }
     }
 

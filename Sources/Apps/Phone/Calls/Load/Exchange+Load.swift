@@ -30,15 +30,15 @@ extension Exchange {
     func measureLoad() async {
         var meter = ProcessorMeter(pidFile: folder.path(.run, "asterisk.pid"))
         var measuredAt: ContinuousClock.Instant?
-        repeat {
+        await services.scheduler.loop("voice load", every: Self.measuringInterval).run {
             let isIdle = directory.withLock(\.calls.isEmpty)
-            if isIdle, let measuredAt, .now < measuredAt + Self.idleInterval { continue }
+            if isIdle, let measuredAt, .now < measuredAt + Self.idleInterval { return }
             measuredAt = .now
             var sample = meter.read(now: .now)
             sample.speechBacklog = speaker.backlog
             directory.withLock { all in load.withLock { $0.admission.take(sample, calls: all.calls.count, now: .now) } }
             updateLoad()
-        } while (try? await Task.sleep(for: Self.measuringInterval)) != nil
+        }
     }
 
     /// Counts a call that is about to start, or returns false if the machine is too busy for it. The caller holds the

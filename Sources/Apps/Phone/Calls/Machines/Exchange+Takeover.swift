@@ -14,17 +14,17 @@ extension Exchange {
         guard machines.address != nil else { return }
         await withDiscardingTaskGroup { group in
             group.addTask {
-                repeat {
+                await self.services.scheduler.loop("voice lock", every: Ownership.renewInterval).run {
                     if self.isConnected { await self.renewOwnership() }
-                } while (try? await Task.sleep(for: Ownership.renewInterval)) != nil
+                }
             }
-            repeat {
+            await services.scheduler.loop("voice leader", every: Ownership.renewInterval).run {
                 // A machine that is being drained leaves the lead to the others.
                 if isConnected, !machines.status.isDraining || machines.acceptingPeers.isEmpty {
                     try? await ownership.renewLeadership()
                 }
                 machines.update { [isLeader = machines.isLeader] in $0.status.isLeader = isLeader }
-            } while (try? await Task.sleep(for: Ownership.renewInterval)) != nil
+            }
         }
     }
 
@@ -39,7 +39,7 @@ extension Exchange {
     func watchMachines() async {
         guard machines.address != nil else { return }
         var wereUp: Set<String> = []
-        while (try? await Task.sleep(for: Self.watchInterval)) != nil {
+        await services.scheduler.loop("voice machines", every: Self.watchInterval, waitsFirst: true).run {
             let peers = machines.others.withLock { Array($0.peers.values) }
             let working = Set(peers.filter { $0.isWorking(now: .now) }.map(\.address.name))
             if working != wereUp {

@@ -124,23 +124,10 @@ final class Machines: Sendable {
     /// Follows the list of machines and reports to each, until the task is cancelled.
     func run() async {
         guard let address else { return }
-        let changes = Changes()
-        let isDue = Atomic(true)
-        let subscription = services.hub.subscribe(to: MachineStore.topic) { _ in
-            isDue.store(true, ordering: .relaxed)
-            changes.notify()
-        }
-        defer { withExtendedLifetime(subscription) {} }
-        await withDiscardingTaskGroup { group in
-            group.addTask { await self.reportToAll(from: address) }
-            while (try? await changes.wait(
-                upTo: Self.listInterval, until: { isDue.exchange(false, ordering: .relaxed) })) != nil
-            {
-                do { try await readList() } catch {
-                    services.failures.report("the list of voice machines cannot be read", error)
-                }
-            }
-        }
+        async let _: Void = reportToAll(from: address)
+        await services.scheduler.loop("list of voice machines", every: Self.listInterval)
+            .woken(by: MachineStore.topic, on: services.hub)
+            .run { try await readList() }
     }
 
     func readList() async throws {

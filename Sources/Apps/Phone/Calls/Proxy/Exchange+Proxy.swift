@@ -24,7 +24,7 @@ extension Exchange {
     /// Keeps the proxy and Asterisk in step with the voice machines, until the task is cancelled.
     func followProxies() async {
         guard let proxies else { return }
-        async let _: Void = proxies.watch()
+        async let _: Void = proxies.watch(on: services.scheduler)
         var entries: ProxyFolder.Entries?
         var routes = proxies.routes
         repeat {

@@ -95,8 +95,8 @@ final class Proxies: Sendable {
     }
 
     /// Queries each proxy every second, until the task is cancelled.
-    func watch() async {
-        repeat {
+    func watch(on scheduler: Scheduler) async {
+        await scheduler.loop("SIP proxies", every: Self.pollInterval, spacing: Self.pollInterval).run {
             let targets = addresses + [floating].compactMap(\.self)
             state.withLock { state in
                 state.observed.keep(targets)
@@ -105,7 +105,7 @@ final class Proxies: Sendable {
             await withDiscardingTaskGroup { group in
                 for target in Set(targets) { group.addTask { await self.poll(target) } }
             }
-        } while (try? await Task.sleep(for: Self.pollInterval)) != nil
+        }
     }
 
     private func poll(_ target: String) async {

@@ -61,7 +61,6 @@ struct OrderStore {
     func checkNow(_ order: NumberOrder) async throws {
         try await services.database.transaction { transaction in
             try await services.jobs.schedule(OrderTracker.jobName, key: order.id, at: services.now, in: transaction)
-            try await services.hub.publish(JobKind.dueSignal(OrderTracker.jobName), onCommitOf: transaction)
         }
     }
 

@@ -59,7 +59,6 @@ struct TaskWorker: Sendable {
         for batch in batches.sorted() {
             try await services.jobs.schedule(kind, key: batch, at: services.now, in: transaction)
         }
-        try await services.hub.publish(JobKind.dueSignal(kind), onCommitOf: transaction)
     }
 
     var job: JobKind {

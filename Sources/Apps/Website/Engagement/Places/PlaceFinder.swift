@@ -38,8 +38,8 @@ final class PlaceFinder: Sendable {
 
     /// Takes over each new version of the file.
     @Sendable func run() async {
-        while (try? await Task.sleep(for: Self.reloadInterval)) != nil {
-            try? await NIOThreadPool.singleton.runIfActive { self.reload() }
+        await services.scheduler.loop("places", every: Self.reloadInterval, waitsFirst: true).run {
+            try await NIOThreadPool.singleton.runIfActive { self.reload() }
         }
     }
 

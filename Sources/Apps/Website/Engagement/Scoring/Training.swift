@@ -64,12 +64,12 @@ struct Training: Sendable {
     }
 
     var job: JobKind {
-        JobKind(Self.jobName, .atLeastOnce(attempts: 1_000), ownSlots: 1, timeLimit: 300) { job in
+        JobKind(Self.jobName, every: Self.interval, isPerKey: true, ownSlots: 1, timeLimit: 300) { job in
             guard let outcome = try await catalogue.outcomes.document(job.key, in: services.database) else {
                 return .done
             }
             _ = try await train(job.key, outcome)
-            return .again(at: services.now + Self.interval)
+            return .recur
         }
     }
 

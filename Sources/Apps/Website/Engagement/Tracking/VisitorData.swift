@@ -95,7 +95,7 @@ struct VisitorData: AddressKeyedData {
 
     /// The journey of an identified visitor stays with its customer, under the cluster's retention.
     var expiryJob: JobKind {
-        JobKind(Self.expiryName, .atLeastOnce(attempts: .max)) { _ in
+        JobKind(Self.expiryName, every: 3_600, isPerKey: true) { _ in
             let now = services.now
             let next: Date? = try await services.database.query(
                 """
@@ -105,7 +105,7 @@ struct VisitorData: AddressKeyedData {
                     (SELECT min(expires_at) FROM web_visits WHERE state IS NOT NULL)) AS next
                 """)[0].optional("next")
             guard let next else { return .done }
-            guard next <= now, try await expire(at: now) == Self.expiredAtOnce else { return .again(at: now + 3_600) }
+            guard next <= now, try await expire(at: now) == Self.expiredAtOnce else { return .recur }
             return .again(at: now)
         }
     }

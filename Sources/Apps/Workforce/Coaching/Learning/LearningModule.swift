@@ -109,7 +109,6 @@ struct LearningModule: ConfigurationKind {
         try await LearningAssignment.dimension.setName(new.name, of: id, division: new.division, in: transaction)
         guard new.published, try old?.published != true || old?.rule?.json() != new.rule?.json() else { return }
         try await services.jobs.schedule(jobName, key: id, at: services.now, in: transaction)
-        try await services.hub.publish(JobKind.dueSignal(jobName), onCommitOf: transaction)
     }
 
     /// Assigns a module by its rule, and withdraws the rule's untouched assignments from those whom it no longer

@@ -29,14 +29,13 @@ struct PointsJob {
     let services: Services
 
     var kind: JobKind {
-        JobKind(Self.name, .atLeastOnce(attempts: 1_000), ownSlots: 2, timeLimit: 600, isInteractive: true) {
+        JobKind(Self.name, every: Self.interval, isPerKey: true, ownSlots: 2, timeLimit: 600, isInteractive: true) {
             try await run($0.key)
         }
     }
 
     func wake(_ profile: String, in database: some SQLExecutor) async throws {
         try await services.jobs.schedule(Self.name, key: profile, at: services.now, in: database)
-        try await services.hub.publish(JobKind.dueSignal(Self.name), onCommitOf: database)
     }
 
     /// Lets a stream of values share one run.
@@ -82,7 +81,7 @@ struct PointsJob {
                 try await store.correct(awards, of: agents, metric: metric, in: id, during: open..<first)
             }
         }
-        return .again(at: now + Self.interval)
+        return .recur
     }
 
     /// An agent without a value, as on a day off, gets no points for it.

@@ -47,7 +47,6 @@ struct LiveAlertJob: Sendable {
     static func schedule(_ conversations: [String], _ services: Services, in transaction: Transaction) async throws {
         guard !conversations.isEmpty else { return }
         try await services.jobs.schedule(name, keys: conversations, at: services.now, in: transaction)
-        try await services.hub.publish(JobKind.dueSignal(name), onCommitOf: transaction)
     }
 
     private func run(_ id: String) async throws -> JobKind.Outcome {

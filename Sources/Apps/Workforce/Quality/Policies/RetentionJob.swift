@@ -27,7 +27,6 @@ struct RetentionJob {
 
     func schedule(_ conversation: String, in transaction: Transaction) async throws {
         try await services.jobs.schedule(Self.name, key: conversation, at: services.now, in: transaction)
-        try await services.hub.publish(JobKind.dueSignal(Self.name), onCommitOf: transaction)
     }
 
     @Sendable private func run(_ job: Job) async throws -> JobKind.Outcome {

@@ -11,7 +11,7 @@ struct AdherenceJob {
     let services: Services
 
     var kind: JobKind {
-        JobKind(Self.name, .atLeastOnce(attempts: 1_000), ownSlots: 1, timeLimit: 600) { [services] job in
+        JobKind(Self.name, every: Self.interval, isPerKey: true, ownSlots: 1, timeLimit: 600) { [services] job in
             let database = services.database
             guard try await services.hasDocument(BusinessUnit.info.path, job.key) else { return .done }
             let unit = try await PlanningUnit(job.key, services, in: database)
@@ -33,7 +33,8 @@ struct AdherenceJob {
             guard let start = schedules.filter({ $0.dates.upperBound >= today }).map(\.start).min() else {
                 return .done
             }
-            return .again(at: max(start.start(in: unit.zone), services.now + Self.interval))
+            let firstDay = start.start(in: unit.zone)
+            return firstDay > services.now ? .again(at: firstDay) : .recur
         }
     }
 }

@@ -73,7 +73,6 @@ struct ReschedulingJob: Sendable {
         let id = try await ReschedulingStore(database: transaction).add(
             to: schedule, on: day, isUndo: isUndo, by: user.name, at: services.now)
         try await services.jobs.schedule(Self.name, key: "\(id)", at: services.now, in: transaction)
-        try await services.hub.publish(JobKind.dueSignal(Self.name), onCommitOf: transaction)
         return id
     }
 

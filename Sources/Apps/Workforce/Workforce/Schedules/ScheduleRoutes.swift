@@ -156,7 +156,6 @@ enum ScheduleRoutes {
         let run = Signer.randomID()
         try await ScheduleStore(database: transaction).startRun(run, request, of: schedule.id)
         try await services.jobs.schedule(SolveJob.name, key: run, at: services.now, in: transaction)
-        try await services.hub.publish(JobKind.dueSignal(SolveJob.name), onCommitOf: transaction)
     }
 
 }

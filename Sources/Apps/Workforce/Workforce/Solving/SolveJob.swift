@@ -48,9 +48,9 @@ struct SolveJob: Sendable {
                 try await withThrowingTaskGroup { group in
                     group.addTask { try await solve(job.key) }
                     group.addTask {
-                        repeat {
-                            try await Task.sleep(for: .seconds(1))
-                        } while try await schedules.isRunning(job.key)
+                        let checks = services.scheduler.loop("schedule run", every: .seconds(1), waitsFirst: true)
+                        while await checks.next(), try await schedules.isRunning(job.key) {}
+                        try Task.checkCancellation()
                     }
                     try await group.next()
                     group.cancelAll()

@@ -10,10 +10,12 @@ import ServerRuntime
 struct MailListeners: Sendable {
     private var channels: [any Channel] = []
     private var certificate: HTTPSCertificate?
+    private let scheduler: Scheduler
 
     /// Binds the ports, so that the instance does not start if one is taken.
     init(_ spool: MailSpool, _ services: Services) async throws {
         let settings = services.settings.mail
+        scheduler = services.scheduler
         if let file = settings.certificate, let key = settings.key {
             certificate = try HTTPSCertificate(
                 section: "mail", certificate: file, key: key, minimum: .tls12, logger: services.failures.logger)
@@ -47,9 +49,8 @@ struct MailListeners: Sendable {
 
     /// Follows renewals of the certificate until it is cancelled, and then closes the ports.
     @Sendable func run() async {
-        while !channels.isEmpty, (try? await Task.sleep(for: .seconds(1))) != nil {
-            certificate?.files.reload(isForced: false)
-        }
+        guard !channels.isEmpty else { return }
+        await scheduler.loop("mail certificate", every: .seconds(1)).run { certificate?.files.reload(isForced: false) }
         for channel in channels { try? await channel.close() }
     }
 

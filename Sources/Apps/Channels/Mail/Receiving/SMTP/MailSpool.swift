@@ -25,7 +25,7 @@ actor MailSpool {
     private let intake: MailIntake
     /// A connection outside the pool, which the routing of a burst keeps busy.
     private let database: Database
-    private let arrivals = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+    private let arrivals: Loop
     /// At most one entry for each connection.
     private var waiting: [Entry] = []
     private var isWriting = false
@@ -33,6 +33,8 @@ actor MailSpool {
     private var storing: [[String]: Task<Void, any Error>] = [:]
 
     init(directory: MailboxDirectory, intake: MailIntake) {
+        arrivals = intake.services.scheduler.loop(
+            "mail spool", every: Self.sweepInterval, spacing: Self.schedulingPause, followsClock: true)
         self.directory = directory
         self.intake = intake
         database = intake.services.database.pool(connections: 1)
@@ -110,24 +112,12 @@ actor MailSpool {
             RETURNING id
             """)
         guard !rows.isEmpty else { throw Problem.unavailable("Too many accepted emails wait to be read.") }
-        arrivals.continuation.yield()
+        arrivals.wake()
     }
 
     /// Schedules the jobs after each commit, off the senders' path, and at intervals for the mail of a
     /// crashed instance.
     @Sendable nonisolated func scheduleJobs() async {
-        async let _: Void = tick()
-        for await _ in arrivals.stream {
-            do {
-                try await SpoolJob.wake(intake.services)
-            } catch {
-                intake.services.failures.report("accepted mail cannot be scheduled", error)
-            }
-            try? await Task.sleep(for: Self.schedulingPause)
-        }
-    }
-
-    private nonisolated func tick() async {
-        repeat { arrivals.continuation.yield() } while (try? await Task.sleep(for: Self.sweepInterval)) != nil
+        await arrivals.run { try await SpoolJob.wake(intake.services) }
     }
 }

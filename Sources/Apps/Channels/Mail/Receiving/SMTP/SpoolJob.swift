@@ -50,7 +50,6 @@ struct SpoolJob: Sendable {
             """)
         let due: [String] = try rows.map { try $0.get("number") }
         try await services.jobs.schedule(name, keys: due, at: services.now, in: services.database)
-        if !rows.isEmpty { services.hub.publish(JobKind.dueSignal(name)) }
     }
 
     /// Lets each lane resolve its alert after mail was removed.
