@@ -147,7 +147,8 @@ enum ImportTable {
         "CustomerSearch": Row(9, feature + " Alerts Cryptography TermSearch"),
         "Alerts": Row(8, feature + " MailFormat"),
         "Drafts": Row(8, feature + " ConfigurationBatches Cryptography Hummingbird Primitives"),
-        "Imports": Row(8, feature + " Cryptography Hummingbird PhoneNumbers TableFiles Tables TextFiles"),
+        "Imports": Row(
+            8, feature + " ChildProcesses Cryptography Hummingbird PhoneNumbers TableFiles Tables TextFiles"),
         "MessageStore": Row(8, feature + " ChildProcesses Cryptography Hummingbird NIOCore NIOPosix"),
         "DataActions": Row(9, feature + " Alerts CPostgres Expressions Hummingbird"),
         "Dashboards": Row(9, feature + " ConfigurationBatches Reporting Hummingbird"),
@@ -233,7 +234,7 @@ enum ImportTable {
         "Mail": Row(
             14,
             adapter + " Alerts CCurl Desktop FlowRuns HTMLText Logging MailAddresses MailFormat NIOCore NIOPosix"
-                + " Primitives ServerRuntime Tables TextAnalysis"),
+                + " ChildProcesses Primitives ServerRuntime Tables TextAnalysis"),
         "SMS": Row(14, adapter + " NIOCore NIOPosix PhoneNumbers"),
         "Messengers": Row(14, adapter + " Webhooks"),
         "ConsentReplies": Row(0, "Foundation"),
@@ -310,7 +311,7 @@ enum ImportTable {
         "tandem-apps": Row(
             19,
             "AllFeatures AppCore ArgumentParser Asterisk Bots ChildProcesses DocumentText Foundation Imports"
-                + " HolidayImport JSONDocuments MessageStore ServerRuntime"
+                + " HolidayImport JSONDocuments Knowledge Mail MessageStore ServerRuntime Workspaces"
                 + " LanguageModels Logging MailFormat Pacing Planning Primitives ServiceLifecycle TableFiles"
                 + " Accounts RoutingScores Sentiment Tables TextAnalysis TextFiles Workforce YAMLDocuments"),
         "tandem-lab": Row(

@@ -2,6 +2,9 @@ package import Foundation
 
 /// The resources of a process that reads an untrusted file. Sizes are in bytes.
 package struct ChildLimits: Sendable {
+    /// The largest input that needs no child, if its size bounds the cost of reading it.
+    package static let bytesInProcess = 256 << 10
+
     /// A child ends after this multiple of its processor time, so that a busy machine rarely changes a result.
     private static let elapsedFactor = 4
     private static let niceness: Int32 = 10
@@ -17,35 +20,35 @@ package struct ChildLimits: Sendable {
         self.output = output
     }
 
+    /// Returns a command that runs another package's program within the limits, at the usual priority.
+    package func confining(_ command: [String]) -> [String] {
+        ["/usr/bin/prlimit", "--data=\(memory)", "--cpu=\(processorSeconds)", "--fsize=\(output)", "--core=0"] + command
+    }
+
     /// Runs another package's program within the limits, with the input at ``ChildProcess/inheritedPath``.
     /// It blocks the thread.
     /// - Returns: the wait status, and the standard output mixed with the standard error.
     package func run(
         _ command: [String], on input: [UInt8]
     ) throws(ChildProcess.StartFailure) -> (status: Int32, output: Data) {
-        let launcher = [
-            "/usr/bin/nice", "-n", "\(Self.niceness)", "/usr/bin/prlimit", "--data=\(memory)",
-            "--cpu=\(processorSeconds)", "--fsize=\(output)", "--core=0",
-        ]
-        return try wait(for: launcher + command, on: [input])
-    }
-
-    /// Runs a command that applies the limits itself.
-    func wait(
-        for command: [String], on input: [[UInt8]]
-    ) throws(ChildProcess.StartFailure) -> (status: Int32, output: Data) {
-        let source = try ChildProcess.unnamedFile()
+        let source = try ChildProcess.unnamedFile(with: input)
         let result = try ChildProcess.unnamedFile()
-        defer { for file in [source, result] { try? file.close() } }
+        let lowered = ["/usr/bin/nice", "-n", "\(Self.niceness)"] + confining(command)
+        let status = wait(for: lowered, reading: source, writing: result)
         do {
-            for piece in input { try source.write(contentsOf: piece) }
-            let status = ChildProcess.runBlocking(
-                command, inheriting: source.fileDescriptor, output: result.fileDescriptor,
-                seconds: processorSeconds * Self.elapsedFactor)
             try result.seek(toOffset: 0)
             return (status, try result.read(upToCount: output) ?? Data())
         } catch {
             throw ChildProcess.StartFailure(reason: error.localizedDescription)
+        }
+    }
+
+    /// Runs a command that applies the limits itself, and returns its wait status.
+    func wait(for command: [String], reading source: FileHandle, writing result: FileHandle) -> Int32 {
+        withExtendedLifetime((source, result)) {
+            ChildProcess.runBlocking(
+                command, inheriting: source.fileDescriptor, output: result.fileDescriptor,
+                seconds: processorSeconds * Self.elapsedFactor)
         }
     }
 

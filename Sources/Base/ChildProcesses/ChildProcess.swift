@@ -109,9 +109,16 @@ package final class ChildProcess: Sendable {
         }
     }
 
+    /// Another user may have no access to the folder of this process.
+    private static func temporaryFolder(in context: Context) -> String {
+        guard case .isolated(let owner, _) = context, owner.user == geteuid() else { return "/tmp" }
+        return FileManager.default.temporaryDirectory.path
+    }
+
     private static func spawn(_ command: [String], _ context: Context, _ output: Int32) -> Result<pid_t, StartFailure> {
         let arguments = command.map { (text: String) in strdup(text) } + [nil]
-        let environment = ["PATH=/usr/bin:/bin", "LC_ALL=C.UTF-8"].map { (text: String) in strdup(text) } + [nil]
+        let variables = ["PATH=/usr/bin:/bin", "LC_ALL=C.UTF-8", "TMPDIR=\(temporaryFolder(in: context))"]
+        let environment = variables.map { (text: String) in strdup(text) } + [nil]
         defer { for text in arguments + environment { free(text) } }
         let pid: pid_t
         switch context {

@@ -1,7 +1,7 @@
 package import TextFiles
 
 /// The sizes beyond which a file is refused.
-public struct TableLimits: Sendable {
+public struct TableLimits: Codable, Sendable {
     public static let rowBytes = 1 << 20
 
     public var bytes: Int

@@ -1,5 +1,5 @@
 /// The reason why a file cannot be read.
-public struct TextFileError: Error, Equatable, Sendable, CustomStringConvertible {
+public struct TextFileError: Error, Codable, Equatable, Sendable, CustomStringConvertible {
     /// Counted from 1; `nil` if the error concerns the whole file.
     public let line: Int?
     public let reason: String

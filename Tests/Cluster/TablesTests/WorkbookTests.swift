@@ -54,6 +54,32 @@ import TextFiles
         #expect(Table.sheets(path: path("layout"), limits: limits).map(\.name) == ["Old", "Notes", "Staff"])
     }
 
+    @Test func aCopyOfTheRecordsGivesTheSameTable() throws {
+        let folder = FileManager.default.temporaryDirectory
+        let text = folder.appending(path: UUID().uuidString)
+        let rows =
+            "name;code;note\n'=1;\"=\"\"007\"\"\";\n\n\nAnna;;\(String(repeating: "ü", count: 9_000))\nTom;1;2;;\nIsla;1;2;3\n"
+        try Data(rows.utf8).write(to: text)
+        defer { try? FileManager.default.removeItem(at: text) }
+        for source in [text.path, path("layout"), path("openpyxl")] {
+            let target = folder.appending(path: UUID().uuidString)
+            try Data().write(to: target)
+            let copy = try FileHandle(forUpdating: target)
+            try FileManager.default.removeItem(at: target)
+            let fields = StaffSheet.fields
+            let parsed = try TableFile(
+                path: source, fields: fields, options: .init(), limits: .init(), copy: copy.fileDescriptor)
+            let format = try JSONDecoder().decode(TableFormat.self, from: JSONEncoder().encode(parsed.format))
+            let table = try TableFile(copy: copy.fileDescriptor, format: format)
+                .table(fields: fields, options: .init(), limits: .init())
+            try copy.close()
+            let direct = try Table(path: source, fields: fields)
+            #expect(table.firstRecords == direct.firstRecords)
+            #expect(table.origin == direct.origin && table.warnings == direct.warnings)
+            #expect(try table.texts() == direct.texts())
+        }
+    }
+
     @Test func sharedStringsBeyondTheMemoryLimitAreReadFromARemovedFile() throws {
         let copy = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString).path
         try FileManager.default.copyItem(atPath: path("strings"), toPath: copy)

@@ -19,12 +19,8 @@ package struct TextFileMasking: FileTask {
     /// Returns the content to store for a file of any type, or nil if it is text that cannot be checked.
     package static func masked(_ content: [UInt8], _ services: Services) async throws -> [UInt8]? {
         guard TextFile.mayStart(with: content), try await services.cardMask().isEnabled else { return content }
-        let output: Output? =
-            if content.count <= FileWork.maskedInProcess {
-                try await FileWork.forSize(content.count).run { Self().perform(on: content) }
-            } else {
-                try await FileWork.masking.run { try Self().performInChild(on: content) }
-            }
+        let threads = content.count <= ChildLimits.bytesInProcess ? FileWork.forSize(content.count) : .masking
+        let output = try await threads.run { try Self().performWithinLimits(on: content) }
         return output.map { $0.content.map { Array($0) } ?? content }
     }
 

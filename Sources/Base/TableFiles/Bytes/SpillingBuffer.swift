@@ -9,6 +9,9 @@ final class SpillingBuffer {
     private var descriptor: Int32?
     private(set) var size = 0
 
+    /// - Parameter descriptor: an empty file that gets all bytes. The buffer takes it over.
+    init(descriptor: Int32? = nil) { self.descriptor = descriptor }
+
     deinit {
         if let descriptor { close(descriptor) }
     }

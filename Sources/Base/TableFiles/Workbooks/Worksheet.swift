@@ -2,7 +2,7 @@ import Tables
 import TextFiles
 
 /// A sheet of a workbook, with its merged cells and hidden columns.
-struct Worksheet {
+struct Worksheet: RecordSource {
     /// Cells that are merged over several rows. Each of the rows gets the value, in the first column.
     struct Merge: Sendable {
         let column: Int
@@ -12,7 +12,7 @@ struct Worksheet {
     /// Rows of formulas can turn out empty, so only a sheet with more rows than this is refused without being parsed.
     private static let parsedRows = 100_000
 
-    let entry: Workbook.Sheet
+    private let entry: Workbook.Sheet
     private let workbook: Workbook
     private var merges: [Merge] = []
     private let hiddenColumns: Set<Int>
@@ -47,26 +47,11 @@ struct Worksheet {
         merges.sort { $0.lines.lowerBound < $1.lines.lowerBound }
     }
 
-    func records() throws(TextFileError) -> StoredRecords {
-        try StoredRecords(SheetReader(entry, of: workbook, merges: merges), limits: workbook.limits)
+    var format: TableFormat {
+        TableFormat(
+            sheets: workbook.sheets.map(\.label), sheet: entry.label.name, hiddenColumns: hiddenColumns,
+            lastMergedLine: merges.map(\.lines.upperBound).max() ?? 0)
     }
 
-    func warnings(for table: Table, isChosen: Bool) -> [TableWarning] {
-        func list(_ names: [String]) -> Substring { names.map { "“\($0)”" }.joined(separator: ", ").prefix(500) }
-        var warnings: [TableWarning] = []
-        let others = workbook.sheets.map(\.label.name).filter { $0 != entry.label.name }
-        if !isChosen, !others.isEmpty {
-            warnings.append(.init(.otherSheets, "Only the sheet “\(entry.label.name)” is read, not \(list(others))."))
-        }
-        let hidden = table.columns.enumerated().filter { hiddenColumns.contains($0) && $1.filledCount > 0 }
-        if !hidden.isEmpty {
-            warnings.append(
-                .init(.hiddenColumns, "Hidden columns are read like the others: \(list(hidden.map(\.1.name)))."))
-        }
-        if merges.contains(where: { $0.lines.upperBound > table.headerLine ?? 0 }) {
-            warnings.append(
-                .init(.mergedCells, "A cell that is merged over several rows gives its value to each of them."))
-        }
-        return warnings
-    }
+    func records() throws(TextFileError) -> any RecordReader { try SheetReader(entry, of: workbook, merges: merges) }
 }

@@ -35,6 +35,8 @@ package struct HeaderSearch {
 
     /// The number of records in which the header is searched.
     package static let recordLimit = 30
+    /// The text after which no further record is searched.
+    static let byteLimit = 4 << 20
 
     private(set) var header: TableRecord?
     /// Grows with the number of recognized headings.

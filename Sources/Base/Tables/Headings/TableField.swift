@@ -1,5 +1,5 @@
 /// A field of an importer, with the headings that mean it.
-public struct TableField: Sendable {
+public struct TableField: Codable, Sendable {
     /// The quality of a match, from worst to best.
     enum Match: Comparable {
         case words(count: Int)

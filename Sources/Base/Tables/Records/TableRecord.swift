@@ -7,7 +7,7 @@ public struct TableRecord: Equatable, Sendable {
     /// Without trailing empty cells.
     public let cells: [TableCell]
     /// The number of cells with the trailing empty ones.
-    let width: Int
+    package let width: Int
     package let isHidden: Bool
 
     /// Returns nil for a row without content: empty cells, a Markdown fence or a rule of hyphens.
@@ -29,6 +29,8 @@ public struct TableRecord: Equatable, Sendable {
 
     var lineCount: Int { cells.reduce(1) { $0 + $1.text.utf8.count { $0 == 0x0A } } }
 
+    package var textBytes: Int { cells.reduce(0) { $0 + $1.text.utf8.count } }
+
     subscript(column: Int) -> TableCell { column < cells.count ? cells[column] : .empty }
 }
 
@@ -43,12 +45,23 @@ extension RecordReader {
     package func start() -> (records: [TableRecord], error: TextFileError?) {
         var records: [TableRecord] = []
         var failure: TextFileError?
-        do {
-            while records.count < HeaderSearch.recordLimit, try read(into: &records) {}
-        } catch {
-            if records.count < HeaderSearch.recordLimit { failure = error }
+        var (count, bytes) = (0, 0)
+        // Counts the records that are wanted, and returns whether they are enough.
+        func isFull() -> Bool {
+            while count < HeaderSearch.recordLimit, bytes < HeaderSearch.byteLimit {
+                guard count < records.count else { return false }
+                bytes += records[count].textBytes
+                count += 1
+            }
+            return true
         }
-        return (Array(records.prefix(HeaderSearch.recordLimit)), failure)
+        do {
+            while !isFull(), try read(into: &records) {}
+        } catch {
+            failure = error
+        }
+        if isFull() { failure = nil }
+        return (Array(records.prefix(count)), failure)
     }
 }
 

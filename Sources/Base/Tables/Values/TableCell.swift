@@ -18,7 +18,7 @@ public struct TableCell: Equatable, Sendable {
     public let text: String
     public let kind: Kind
     /// The first byte of the guard that was removed from the text.
-    private var guardByte: UInt8?
+    package var guardByte: UInt8?
 
     /// Makes a cell of a text file.
     public init(_ text: String) {

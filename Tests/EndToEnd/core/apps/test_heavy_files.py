@@ -1,22 +1,24 @@
 """Files within the allowed sizes that are made to fill a parser's memory leave an instance small."""
 
 import base64
+import gzip
 import smtplib
 
 import pytest
 
 from support.api import refused
+from support.channels import ChannelAgent
 from support.documents import BYTES
 from support.fixtures import own_stack
 from support.heavy_files import calendar, raw_workbook
+from support.help_pages import HelpPages, Resource
 from support.memory import PeakGrowth
-from support.providers.mail import Mail
+from support.providers.mail import Mail, html_of
 from support.waiting import TIMEOUT_SECONDS
 
 stack = own_stack()
 
-# A workbook is read within the process, and the other files in a child.
-WORKBOOK_MEGABYTES, OTHER_MEGABYTES = 250, 100
+WORKBOOK_MEGABYTES, OTHER_MEGABYTES = 50, 100
 NUMBERS = b"<row><c><v>1</v></c></row>" * 2
 WORKBOOKS = {
     "one long text in every cell": lambda: raw_workbook(
@@ -58,3 +60,54 @@ def test_a_mail_of_millions_of_lines_reaches_its_queue(stack, centre):
             smtp.sendmail("maya@customer.example", [mail.address], header.encode() + lines)
 
         centre.conversations(centre.queue(), 1)
+
+
+def test_a_mail_of_many_lines_is_forwarded_whole(centre):
+    lines = 500_000
+    with Mail(centre) as mail:
+        original = mail.connect(centre.queue()).compose(mail.new_customer(), "First" + "\n" * lines + "Last")
+        original.add_attachment(b"%PDF-1.7", "application", "pdf", filename="bill.pdf")
+        mail.deliver(original)
+        agent = ChannelAgent(centre, centre.queue())
+        agent.accept()
+
+        agent.reply("See", mail={"action": "forward", "to": ["depot@carrier.example"], "html": "<b>See</b>"})
+
+        [sent] = mail.expect(1)
+    assert html_of(sent).count("<br>") >= lines - 1 and "Last" in html_of(sent)
+    assert sent.sent.files == [b"%PDF-1.7"]
+
+
+def test_a_large_mail_keeps_its_header_its_files_and_an_attached_mail(centre):
+    scan = b"%PDF-1.7" + bytes(range(256)) * 2_000
+    with Mail(centre) as mail:
+        original = mail.connect(centre.queue()).compose(mail.new_customer(), "Two files", subject="Größe")
+        original.add_attachment(scan, "application", "pdf", filename="scan.pdf")
+        original.add_attachment(mail.compose("depot@carrier.example", "On its way"), filename="depot.eml")
+        mail.deliver(original)
+        agent = ChannelAgent(centre, centre.queue())
+        agent.accept()
+
+    [message] = agent.messages()
+    files = {
+        file["name"]: agent.user.api.request("GET", f"{agent.path}/files/{file['url'].rsplit('/')[-1]}").content
+        for file in message["attachments"]
+    }
+    assert (message["text"], agent.channel()["received"][0]["details"]["subject"]) == ("Two files", "Größe")
+    assert files["scan.pdf"] == scan and files["depot.eml"].rstrip().endswith(b"On its way")
+
+
+def test_a_packed_sitemap_that_needs_too_much_memory_fails(centre, knowledge):
+    listing = gzip.compress(b"http\n" + b"a\n" * 8_380_000)
+    with HelpPages(centre) as pages:
+        pages.pages = {"/sitemap.xml.gz": Resource(listing, headers={"Content-Type": "application/gzip"})}
+
+        website = pages.follow(knowledge.base(articles={}), "/sitemap.xml.gz")
+
+    assert "512 MB of memory" in str(website)
+
+
+def test_a_page_of_millions_of_lines_is_refused_for_its_length(knowledge):
+    response = knowledge.upload(knowledge.base(articles={}), "long.md", b"First" + b"\n" * 2_000_000 + b"Last")
+
+    assert response.status_code == 422 and "50000" in response.text.replace(",", "")

@@ -7,8 +7,18 @@ import Tables
 import TextAnalysis
 
 /// The fields of an imported article, from a row or a page, before they are validated.
-package struct ArticleDraft: Sendable {
+package struct ArticleDraft: Codable, Sendable {
     typealias State = ArticleInput.State
+
+    struct Warning: Codable, Sendable {
+        let kind: String
+        let message: String
+
+        init(_ kind: String, _ message: String) {
+            self.kind = kind
+            self.message = message
+        }
+    }
 
     /// Headings whose yes publishes an article, and those whose yes hides it.
     private static let publishing = ["published", "is published", "veröffentlicht"]
@@ -43,7 +53,7 @@ package struct ArticleDraft: Sendable {
     var id: String?
     private var fields: [String: String]
     private var namedFields: Set<String> = []
-    private var notes: [(kind: String, message: String)] = []
+    private var notes: [Warning] = []
     private var states: Set<State> = []
     private let standardState: State
     private let isPublishingForbidden: Bool
@@ -62,12 +72,14 @@ package struct ArticleDraft: Sendable {
         isPublishingRequested = standardState == .published || query["publish"] == "true"
     }
 
-    var warnings: [(kind: String, message: String)] {
+    var warnings: [Warning] {
         if state != namedState {
-            return notes + [("notPublished", "Articles marked as published stay drafts, unless you publish at once.")]
+            return notes + [
+                .init("notPublished", "Articles marked as published stay drafts, unless you publish at once.")
+            ]
         }
         guard states.contains(.withdrawn) else { return notes }
-        return notes + [("withdrawn", "Articles are withdrawn, so bots and agents do not find them.")]
+        return notes + [.init("withdrawn", "Articles are withdrawn, so bots and agents do not find them.")]
     }
 
     private var namedState: State { Self.stateWords.map(\.0).first(where: states.contains) ?? standardState }
@@ -91,7 +103,7 @@ package struct ArticleDraft: Sendable {
         if Stemmer.languages.contains(code) || Heading.key(heading) == "language" {
             self["language"] = code
         } else {
-            notes.append(("unknownLanguage", "Languages that the search does not support are ignored."))
+            notes.append(.init("unknownLanguage", "Languages that the search does not support are ignored."))
         }
     }
 
@@ -117,7 +129,7 @@ package struct ArticleDraft: Sendable {
         do { try readState(cell, heading: heading) } catch {
             if isOwn { throw error }
             states.insert(.draft)
-            notes.append(("unknownState", "Articles with an unknown status become drafts."))
+            notes.append(.init("unknownState", "Articles with an unknown status become drafts."))
         }
     }
 

@@ -96,9 +96,10 @@ struct ArticleImportRoute: Sendable {
         let reason: String
         do {
             let page = try await blocking { [query = call.query] in
-                try ArticlePage(bytes, name: query["name"] ?? "", defaults: defaults, encoding: query["encoding"])
+                try ArticlePage.Parsing(name: query["name"] ?? "", defaults: defaults, encoding: query["encoding"])
+                    .read(bytes)
             }
-            for (kind, message) in page.warnings + page.draft.warnings { run.warn(kind, message) }
+            for warning in page.warnings + page.draft.warnings { run.warn(warning.kind, warning.message) }
             return try page.draft.validated()
         } catch let error as TextFileError {
             reason = error.description

@@ -75,7 +75,7 @@ struct ArticleImporter: Importer {
         if let first = lines.updateValue(row.line, forKey: article.id) {
             throw RowRefusal("The article \(article.id) is also on line \(first). Give each its own id.", field: "id")
         }
-        for (kind, message) in draft.warnings { row.warn(kind, message) }
+        for warning in draft.warnings { row.warn(warning.kind, warning.message) }
         return article
     }
 

@@ -1,4 +1,5 @@
 import AppCore
+import DocumentText
 import Foundation
 import HTMLText
 import TableFiles
@@ -6,10 +7,22 @@ import Tables
 import TextFiles
 
 /// One article from a Markdown or HTML file.
-package struct ArticlePage: Sendable {
+package struct ArticlePage: Codable, Sendable {
+    package struct Parsing: PageTask {
+        package typealias Output = PageOutcome<ArticlePage>
+
+        let name: String
+        let defaults: ArticleDraft
+        let encoding: String?
+
+        package func parse(_ content: [UInt8]) throws(TextFileError) -> ArticlePage {
+            try ArticlePage(content, name: name, defaults: defaults, encoding: encoding)
+        }
+    }
+
     private static let byteLimit = 2 << 20
 
-    private(set) var warnings: [(kind: String, message: String)] = []
+    private(set) var warnings: [ArticleDraft.Warning] = []
     private(set) var draft: ArticleDraft
 
     /// - Parameter encoding: nil to detect it.
@@ -35,7 +48,7 @@ package struct ArticlePage: Sendable {
             {
                 (text, used) = own
             }
-            warnings.append(("guessedEncoding", "The file is not Unicode, and is read as \(used)."))
+            warnings.append(.init("guessedEncoding", "The file is not Unicode, and is read as \(used)."))
         }
         if ending.hasPrefix("h") {
             try readHTML(text, stem: stem)
@@ -53,7 +66,8 @@ package struct ArticlePage: Sendable {
         if let declared = start.firstMatch(of: /<html[^>]{0,300} lang=["']?([a-zA-Z]{2})/),
             let used = draft["language"], ArticleDraft.code(ofLanguage: String(declared.1)) != used
         {
-            warnings.append(("language", "The page declares the language \(declared.1), and is stored as \(used)."))
+            warnings.append(
+                .init("language", "The page declares the language \(declared.1), and is stored as \(used)."))
         }
         let declared = start.firstMatch(of: /<title>([^<]{1,300})<\/title>/.ignoresCase())
         try readMarkdown(markdown, title: declared.flatMap { HTMLText.text(of: String($0.1)) } ?? stem, stem: stem)
@@ -97,7 +111,7 @@ package struct ArticlePage: Sendable {
         } else if ["title", "phrasings", "url", "category"].contains(name) {
             draft[name] = value
         } else {
-            warnings.append(("ignoredField", "“\(name.prefix(60))” in the front matter is ignored."))
+            warnings.append(.init("ignoredField", "“\(name.prefix(60))” in the front matter is ignored."))
         }
     }
 }

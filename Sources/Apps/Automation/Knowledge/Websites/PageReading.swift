@@ -99,7 +99,7 @@ struct PageReading: Sendable {
         }
         let directives = Self.directives(inHeader: response.headers["x-robots-tag"] ?? "")
         if let format { return try await file(response.body, as: format, at: address, directives: directives) }
-        if !scope.followsLinks || !isHTML, let map = try await blocking({ try Sitemap(response.body) }) {
+        if !scope.followsLinks || !isHTML, let map = try await blocking({ try Sitemap.read(response.body) }) {
             var reading = Self(.skipped, "It is a sitemap of \(map.pages.count + map.sitemaps.count) addresses.")
             reading.links = map.pages
             reading.sitemaps = map.sitemaps
@@ -108,7 +108,8 @@ struct PageReading: Sendable {
         guard isHTML else { return Self(.skipped, "It is neither a page nor a PDF or Word file.") }
         let charset = type.firstMatch(of: /charset="?([\w-]+)/).map { String($0.1) }
         return try await blocking {
-            let page = try WebPage(response.body, at: address, charset: charset, crawler: RobotsRules.crawler)
+            let page = try WebPage.Parsing(at: address, charset: charset, crawler: RobotsRules.crawler)
+                .read(response.body)
             return Self.page(page, at: address, directives: directives.union(page.directives), scope)
         }
     }

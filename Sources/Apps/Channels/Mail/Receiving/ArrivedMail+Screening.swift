@@ -1,6 +1,7 @@
 import AppCore
 import CardNumbers
 import Channels
+import ChildProcesses
 import MailFormat
 import MessageStore
 
@@ -10,8 +11,7 @@ extension ArrivedMail {
     /// - Parameter mailbox: the id of the mailbox whose threads the mail may continue.
     static func masked(_ bytes: [UInt8], for mailbox: String, _ services: Services) async throws -> [UInt8] {
         let isSuspect = try await FileWork.forSize(bytes.count).run {
-            guard bytes.count > FileWork.maskedInProcess else { return CardSuspicion().perform(on: bytes) }
-            return try CardSuspicion().performInChild(on: bytes) ?? true
+            try CardSuspicion().performWithinLimits(on: bytes) ?? true
         }
         guard isSuspect else { return bytes }
         let mail = try await ArrivedMail(bytes, now: services.now)
@@ -37,7 +37,7 @@ extension ArrivedMail {
     func masked(_ services: Services, after trail: CardTrail = CardTrail()) async throws -> ArrivedMail {
         let masking = MailMasking(after: trail)
         var result = try await FileWork.forSize(original.count).run {
-            masking.perform(on: original, parsed, budget: FileWork.maskedInProcess)
+            masking.perform(on: original, parsed, budget: ChildLimits.bytesInProcess)
         }
         guard result.mail != nil, try await services.cardMask().isEnabled else { return self }
         if result.isOverBudget {

@@ -132,6 +132,6 @@ extension ParsedMail {
 
     /// Parses on a thread that may block.
     static func read(_ bytes: [UInt8]) async throws -> ParsedMail {
-        try await FileWork.forSize(bytes.count).run { ParsedMail(bytes) }
+        try await FileWork.forSize(bytes.count).run { try MailReading.mail(in: bytes) }
     }
 }

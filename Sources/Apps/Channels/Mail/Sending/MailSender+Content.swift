@@ -55,9 +55,14 @@ extension MailSender {
         let zone = try await services.timeZone()
         return try await FileWork.forSize(content.count).run {
             var composed = mail
-            let parsed = ParsedMail(content)
-            if isForward { composed.forward(parsed, zone: zone) } else { composed.quote(parsed, zone: zone) }
-            if isForward, parsed.isIncomplete || (parsed.text.isEmpty && parsed.attachments.isEmpty) {
+            let parsed = try MailReading.mail(in: content)
+            guard isForward else {
+                composed.quote(parsed, zone: zone)
+                return composed
+            }
+            let forwarded = try MailForwarding(in: mail, zone: zone).forward(content, parsed)
+            composed = forwarded ?? mail
+            if forwarded == nil || parsed.isIncomplete || (parsed.text.isEmpty && parsed.attachments.isEmpty) {
                 composed.files.append(.init(name: original.name, contentType: original.contentType, content: content))
             }
             return composed

@@ -64,8 +64,11 @@ extension MailSender {
         let copy = try await adding(inner, to: own)
         let zone = try await services.timeZone()
         return try await FileWork.forSize(forwarded.size).run {
-            var composed = mail
-            composed.forward(ParsedMail(copy.encoded()), zone: zone)
+            let bytes = copy.encoded()
+            let forwarding = MailForwarding(in: mail, zone: zone)
+            guard var composed = try forwarding.forward(bytes, MailReading.mail(in: bytes)) else {
+                throw ChannelFailure.rejected("The email is too large or complex to be forwarded.")
+            }
             composed.references = [sent.mail.messageId]
             composed.inReplyTo = nil
             return composed

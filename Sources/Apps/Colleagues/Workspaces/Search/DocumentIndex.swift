@@ -42,9 +42,9 @@ struct DocumentIndex: Sendable {
         guard let content = try await services.files.get(source.file) else {
             throw Problem.notFound("file \(source.file) of the document \(id)")
         }
-        let mask = try await services.cardMask()
+        let masksCards = try await services.cardMask().isEnabled
         let (text, lines, terms) = try await FileWork.documents.run {
-            let text = try IndexedText(content, named: DocumentName(stored: source.name)) { mask.text($0) }
+            let text = try IndexedText.read(content, named: DocumentName(stored: source.name), masksCards: masksCards)
             let terms = Set(([source.name] + source.tags + text.passages).flatMap(IndexedText.terms))
             return (text, text.passages.map(IndexedText.line), Array(terms))
         }

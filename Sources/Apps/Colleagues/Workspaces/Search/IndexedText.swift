@@ -1,11 +1,28 @@
 import AppCore
+import CardNumbers
 import DocumentText
 import TableFiles
 import TermSearch
 import TextFiles
 
 /// The searchable text of a file, in short passages.
-struct IndexedText: Sendable {
+package struct IndexedText: Codable, Sendable {
+    /// Decodes, masks and cuts a text.
+    package struct Parsing: PageTask {
+        package typealias Output = PageOutcome<IndexedText>
+
+        let masksCards: Bool
+        /// False for the text of a PDF or Word file, which is UTF-8.
+        let detectsEncoding: Bool
+
+        package func parse(_ content: [UInt8]) throws(TextFileError) -> IndexedText {
+            let bytes = detectsEncoding ? Array(try TextEncoding.decode(content).text.utf8) : content
+            let text = CardMask(isEnabled: masksCards).text(String(decoding: bytes.prefix(textLimit), as: UTF8.self))
+            return IndexedText(
+                state: bytes.count > textLimit ? .partial : .indexed, passages: IndexedText.passages(of: text))
+        }
+    }
+
     /// In bytes: about 400 pages.
     private static let textLimit = 1 << 20
     /// In characters.
@@ -18,15 +35,16 @@ struct IndexedText: Sendable {
 
     /// Blocks the thread.
     /// - Throws: if the fault is the server's, so that another attempt can succeed.
-    init(_ content: [UInt8], named name: DocumentName, masking mask: (String) -> String) throws {
+    static func read(_ content: [UInt8], named name: DocumentName, masksCards: Bool) throws -> IndexedText {
         do {
-            guard let text = try Self.text(of: content, suffix: name.suffix) else { return }
-            state = text.utf8.count > Self.textLimit ? .partial : .indexed
-            passages = Self.passages(of: mask(String(decoding: text.utf8.prefix(Self.textLimit), as: UTF8.self)))
-        } catch {
-            guard !error.reason.hasPrefix("the server") else { throw error }
-            state = .unreadable
-            problem = error.reason
+            if plainSuffixes.contains(name.suffix) {
+                return try Parsing(masksCards: masksCards, detectsEncoding: true).read(content)
+            }
+            guard let format = [".pdf": Document.Format.pdf, ".docx": .word][name.suffix] else { return IndexedText() }
+            let text = try Document(content, as: format).plainText
+            return try Parsing(masksCards: masksCards, detectsEncoding: false).read(Array(text.utf8))
+        } catch let error as TextFileError where !error.reason.hasPrefix("the server") {
+            return IndexedText(state: .unreadable, problem: error.reason)
         }
     }
 
@@ -45,12 +63,6 @@ struct IndexedText: Sendable {
 
     private static func singular(_ word: String) -> String {
         word.utf8.count > 3 && word.hasSuffix("s") && !word.hasSuffix("ss") ? String(word.dropLast()) : word
-    }
-
-    private static func text(of content: [UInt8], suffix: String) throws(TextFileError) -> String? {
-        if plainSuffixes.contains(suffix) { return try TextEncoding.decode(content).text }
-        guard let format = [".pdf": Document.Format.pdf, ".docx": .word][suffix] else { return nil }
-        return try Document(content, as: format).plainText
     }
 
     /// Cuts between words, unless a passage would otherwise double in length.

@@ -5,9 +5,9 @@ import Synchronization
 
 /// The threads that parse, convert and mask untrusted files. Each kind of work has its own, so that it delays no other.
 ///
-/// Work whose memory and time are not bounded by the size of its input also needs a child process: see `FileTask`.
+/// Only a small input whose size bounds its cost is read on these threads themselves. All others need a `FileTask`.
 package final class FileWork: Sendable {
-    /// Masking of more text than ``maskedInProcess``, in child processes.
+    /// Masking of long texts, in child processes.
     package static let masking = FileWork("long texts", threads: halfOfCores, waiting: 100)
     /// PDF files, Word files and calendars, in child processes.
     package static let documents = FileWork("documents", threads: 4, waiting: 100)
@@ -15,8 +15,6 @@ package final class FileWork: Sendable {
     package static let pictures = FileWork("pictures", threads: halfOfCores, waiting: 200)
     /// Tables and web pages.
     package static let imports = FileWork("imported files", threads: 8, waiting: 1_000)
-    /// The most bytes of text in one mail or file that are masked without a child process.
-    package static let maskedInProcess = 256 << 10
 
     private static let small = FileWork("small files", threads: System.coreCount, waiting: 5_000)
     private static let large = FileWork("large files", threads: halfOfCores, waiting: 1_000)
@@ -35,7 +33,7 @@ package final class FileWork: Sendable {
         pool.start()
     }
 
-    /// Returns the threads for parsing this many bytes within the process.
+    /// Returns the threads for reading this many bytes.
     package static func forSize(_ bytes: Int) -> FileWork { bytes <= smallLimit ? small : large }
 
     /// - Throws: a 503 ``Problem`` if too much work waits already, or a child process cannot run.

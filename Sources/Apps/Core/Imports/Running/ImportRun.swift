@@ -53,16 +53,18 @@ package final class ImportRun {
         do {
             reader = try await blocking { [options, policy] in
                 let table = try upload.table(fields: importer.fields.map(\.headings), options: options, policy: policy)
-                return try BatchReader(table, for: importer, options: options)
+                do { return try BatchReader(table, for: importer, options: options) } catch let error as TextFileError {
+                    throw TableReading.Refusal(cause: error, sheets: table.origin.sheets)
+                }
             }
-        } catch let error as TextFileError {
+        } catch let refusal as TableReading.Refusal {
+            let error = refusal.cause
             var problem = policy.refusal(error.description)
             if policy.isAllOrNothing, problem.fields.isEmpty {
                 problem.fields = [FieldProblem(error.line.map { "/\($0)" } ?? "", error.description)]
             }
-            let sheets = try await blocking { [policy] in upload.sheets(limits: policy.limits) }
-            guard sheets.count > 1 else { throw problem }
-            report.file = ImportReport.File(TableOrigin(sheets: sheets))
+            guard refusal.sheets.count > 1 else { throw problem }
+            report.file = ImportReport.File(TableOrigin(sheets: refusal.sheets))
             throw FileRefusal(problem: problem, isUnreadable: true)
         }
         report.describe(reader.file)

@@ -7,7 +7,7 @@ final class TemporaryFile: Sendable {
     private static let budget = TransferBudget(total: 6 << 30, perClient: 4 << 30)
     private static let reservationSize = 32 << 20
 
-    private let handle: FileHandle
+    let handle: FileHandle
     private let owner: String
     private let state = Mutex<(size: Int, reservations: [TransferBudget.Reservation])>((0, []))
 

@@ -15,12 +15,14 @@ struct Upload: Sendable {
     private static let slotWait = Duration.seconds(60)
 
     private let file: TemporaryFile
+    private let owner: String
     private var slot: TransferBudget.Reservation?
 
     /// - Parameter bytes: the body, if it was already read.
     init(_ call: Call, bytes: [UInt8]?, limit: Int, owner: String) async throws {
         let file = try TemporaryFile(for: owner)
         self.file = file
+        self.owner = owner
         if let bytes {
             try await blocking { try file.append(bytes) }
         } else if call.request.headers[.contentEncoding] != nil {
@@ -32,21 +34,23 @@ struct Upload: Sendable {
         if file.size > Self.smallLimit { slot = try await Self.waitForSlot() }
     }
 
-    func sheets(limits: TableLimits) -> [TableOrigin.Sheet] { Table.sheets(path: file.path, limits: limits) }
-
     /// Reads the whole file once.
+    /// - Throws: ``TableReading/Refusal`` if the cause is the file.
     func table(fields: [TableField], options: ImportOptions, policy: ImportPolicy) throws -> Table {
         var chosen = options.table
         chosen.decimalMark = chosen.decimalMark ?? policy.defaults.decimalMark
         chosen.dateOrder = chosen.dateOrder ?? policy.defaults.dateOrder
         chosen.durationFormat = chosen.durationFormat ?? policy.defaults.durationFormat
         let fields = fields + options.mappedHeadings.map { TableField($0) }
-        guard options.isPartial else {
-            return try Table(path: file.path, fields: fields, options: chosen, limits: policy.limits)
-        }
+        let reading = TableReading(fields: fields, options: chosen, tableLimits: policy.limits)
+        guard options.isPartial else { return try reading.table(in: file) }
         let start = try file.read(from: 0, limit: Self.partialLimit)
-        guard !Table.isWorkbook(start) else { throw TextFileError("a workbook or an archive must be sent whole") }
-        return try Table(bytes: Self.wholeRows(of: start), fields: fields, options: chosen, limits: policy.limits)
+        guard !Table.isWorkbook(start) else {
+            throw TableReading.Refusal(cause: TextFileError("a workbook or an archive must be sent whole"))
+        }
+        let rows = try TemporaryFile(for: owner)
+        try rows.append(Self.wholeRows(of: start))
+        return try reading.table(in: rows)
     }
 
     /// Cuts the start of a text file after its last line break outside quotes.

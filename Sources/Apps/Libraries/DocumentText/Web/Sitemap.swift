@@ -4,17 +4,24 @@ import TableFiles
 import TextFiles
 
 /// The addresses in a sitemap or a sitemap index (sitemaps.org), as XML or as lines of text, also compressed.
-package struct Sitemap: Sendable {
+package struct Sitemap: Codable, Sendable {
+    package struct Parsing: PageTask {
+        package typealias Output = PageOutcome<Sitemap?>
+
+        package func parse(_ content: [UInt8]) throws(TextFileError) -> Sitemap? { try Sitemap(content) }
+    }
+
     /// Packed or unpacked.
     package static let byteLimit = 16 << 20
     private static let addressLimit = 50_000
+    private static let gzipMark: [UInt8] = [0x1F, 0x8B]
 
     package private(set) var pages: [WebAddress] = []
     package private(set) var sitemaps: [WebAddress] = []
 
     /// Returns nil if the bytes are no sitemap.
     package init?(_ given: [UInt8]) throws(TextFileError) {
-        let bytes = given.starts(with: [0x1F, 0x8B]) ? try Self.unpacked(given) : given
+        let bytes = given.starts(with: Self.gzipMark) ? try Self.unpacked(given) : given
         var rest = bytes.drop { $0 <= 32 || $0 >= 0x80 }
         let start = String(decoding: rest.prefix(2_048), as: UTF8.self)
         if start.hasPrefix("http") {
@@ -32,6 +39,11 @@ package struct Sitemap: Sendable {
         } catch {
             throw TextFileError("the sitemap is not well-formed XML")
         }
+    }
+
+    /// Reads within limits of memory and time, and blocks the thread.
+    package static func read(_ bytes: [UInt8]) throws -> Sitemap? {
+        try Parsing().read(bytes, isPacked: bytes.starts(with: gzipMark))
     }
 
     /// The `loc` of a picture or a video lies deeper than that of its page.

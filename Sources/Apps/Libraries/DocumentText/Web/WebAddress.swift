@@ -1,7 +1,7 @@
 import Foundation
 
 /// An absolute http or https address in one spelling (RFC 3986, section 6), so that equal pages have equal addresses.
-package struct WebAddress: Sendable, Hashable, CustomStringConvertible {
+package struct WebAddress: Codable, Sendable, Hashable, CustomStringConvertible {
     /// Shorter than PostgreSQL's limit for an index entry.
     private static let byteLimit = 2_000
     /// Parameters that only track a visitor.

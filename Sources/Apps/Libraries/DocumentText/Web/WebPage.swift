@@ -4,7 +4,25 @@ import TableFiles
 import TextFiles
 
 /// A page of a website: what it tells crawlers, its links and its main content.
-package struct WebPage: Sendable {
+package struct WebPage: Codable, Sendable {
+    package struct Parsing: PageTask {
+        package typealias Output = PageOutcome<WebPage>
+
+        private let address: WebAddress
+        private let charset: String?
+        private let crawler: String
+
+        package init(at address: WebAddress, charset: String?, crawler: String) {
+            self.address = address
+            self.charset = charset
+            self.crawler = crawler
+        }
+
+        package func parse(_ content: [UInt8]) throws(TextFileError) -> WebPage {
+            try WebPage(content, at: address, charset: charset, crawler: crawler)
+        }
+    }
+
     package static let byteLimit = 2 << 20
     private static let linkLimit = 2_000
 

@@ -2,12 +2,12 @@ import CGMime
 import Foundation
 
 /// The fields of a mail's outermost header. Values are decoded on demand.
-struct MailHeader: Sendable {
+struct MailHeader: Codable, Sendable {
     /// A longer value keeps its start and its end, where `References` has the parent.
     private static let valueLimit = 16 << 10
     private static let repeatLimit = 100
 
-    private var fields: [String: [[UInt8]]] = [:]
+    private var fields: [String: [Data]] = [:]
     /// The charset of the body, which raw 8-bit values usually share.
     var charset: String?
 
@@ -27,7 +27,7 @@ struct MailHeader: Sendable {
                 while let last = kept.last, last > 127 { kept.removeLast() }
                 kept += value.suffix(half).drop { $0 > 32 }
             }
-            fields[name, default: []].append(kept)
+            fields[name, default: []].append(Data(kept))
         }
     }
 
@@ -35,7 +35,7 @@ struct MailHeader: Sendable {
 
     /// Returns the unfolded values of a name in lower case, with their encoded words intact.
     func values(_ name: String) -> [String] {
-        (fields[name] ?? []).map(decode)
+        (fields[name] ?? []).map { decode(Array($0)) }
     }
 
     func decode(_ bytes: [UInt8]) -> String {

@@ -1,9 +1,16 @@
 import CGMime
+import ChildProcesses
 import Foundation
 import HTMLText
 
 /// A received mail. Reading never fails: whatever the bytes are, it returns what can be understood.
-package struct ParsedMail: Sendable {
+package struct ParsedMail: Codable, Sendable {
+    /// Without the attachments, which ``MailReading`` hands over in its own way.
+    private enum CodingKeys: CodingKey {
+        case from, replyTo, to, cc, subject, messageId, references, text, newText, quotedText, html
+        case hasCharsetProblem, isIncomplete, fingerprint, fields, tnefCount
+    }
+
     /// The most `winmail.dat` files of one mail that are unpacked.
     static let tnefLimit = 3
     private static let partyLimit = 200
@@ -25,7 +32,7 @@ package struct ParsedMail: Sendable {
     package let quotedText: String?
     /// As the sender wrote it, and so not safe to show.
     package let html: String?
-    package let attachments: [MailAttachment]
+    package internal(set) var attachments: [MailAttachment] = []
     package let hasCharsetProblem: Bool
     /// Whether a limit has left a part of the mail unread.
     package let isIncomplete: Bool
@@ -35,14 +42,16 @@ package struct ParsedMail: Sendable {
     /// The number of `winmail.dat` files that it has tried to unpack.
     let tnefCount: Int
 
-    /// Blocks the thread while a child process unpacks `winmail.dat`.
+    /// Parses in the calling process, and blocks the thread while a child process unpacks `winmail.dat`.
     package init(_ bytes: [UInt8]) { self.init(bytes, tnefLimit: Self.tnefLimit) }
 
-    init(_ bytes: [UInt8], tnefLimit: Int, limitsBody: Bool = true) {
+    /// - Parameter length: the most bytes that reach the parser.
+    init(_ bytes: [UInt8], tnefLimit: Int, limitsBody: Bool = true, length: Int = .max) {
         GMimeLibrary.start()
         let source = MailSource(bytes)
         var reader = BodyReader(limitsBody: limitsBody)
-        var sections = reader.read(source.bytes)
+        let isCut = source.bytes.count > length
+        var sections = reader.read(isCut ? Array(source.bytes[..<length]) : source.bytes)
         tnefCount = reader.unpackTNEF(into: &sections, limit: tnefLimit)
         let fields = reader.header
         func parties(_ name: String) -> [MailParty] {
@@ -77,9 +86,12 @@ package struct ParsedMail: Sendable {
             return part
         }
         hasCharsetProblem = reader.hasCharsetProblem
-        isIncomplete = reader.isIncomplete || body == nil
+        isIncomplete = reader.isIncomplete || isCut || body == nil
         fingerprint = Self.fingerprint(of: source, fields)
     }
+
+    /// Whether work on the body needs a child process.
+    package var hasLongBody: Bool { text.utf8.count + (html?.utf8.count ?? 0) > ChildLimits.bytesInProcess }
 
     package var date: Date? { header("date").flatMap(MailDate.parse) }
 

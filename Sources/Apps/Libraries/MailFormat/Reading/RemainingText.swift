@@ -4,13 +4,13 @@ import Foundation
 ///
 /// Comparing with what remains needs no copy of what was redacted. Only letters and digits count, because mail programs
 /// wrap and mark what they quote.
-package struct RemainingText: Sendable {
+package struct RemainingText: Codable, Sendable {
     /// Bounds the searches in one body. Further lines count as missing.
     private static let lineLimit = 5_000
 
-    private let letters: [CChar]
+    private let letters: String
 
-    package init(_ texts: [String]) { letters = Array(texts.map(Self.letters).joined(separator: " ").utf8CString) }
+    package init(_ texts: [String]) { letters = texts.map(Self.letters).joined(separator: " ") }
 
     /// Returns a subject without the prefixes of replies and forwards.
     package static func topic(of subject: String) -> String {

@@ -3,7 +3,7 @@ import Foundation
 import HTMLText
 
 /// A mail to send, as plain text in UTF-8, optionally with HTML, its pictures, and attachments.
-package struct ComposedMail: Sendable {
+package struct ComposedMail: Codable, Sendable {
     package struct File: Sendable {
         let name: String
         let contentType: String
@@ -154,6 +154,23 @@ package struct ComposedMail: Sendable {
             GMIME_CONTENT_ENCODING_BASE64)
         part_set_attachment_name(part, HeaderText.line(file.name))
         return as_object(part)
+    }
+}
+
+/// The content is Base64, because a list of numbers takes many times its size.
+extension ComposedMail.File: Codable {
+    package init(from decoder: any Decoder) throws {
+        var values = try decoder.unkeyedContainer()
+        name = try values.decode(String.self)
+        contentType = try values.decode(String.self)
+        content = Array(try values.decode(Data.self))
+    }
+
+    package func encode(to encoder: any Encoder) throws {
+        var values = encoder.unkeyedContainer()
+        try values.encode(name)
+        try values.encode(contentType)
+        try values.encode(Data(content))
     }
 }
 

@@ -6,7 +6,8 @@ import PhoneAudio
 /// Runs SoX and espeak-ng. Results are 16-bit samples at 8 kHz without a header.
 enum AudioPrograms {
     private static let longestSeconds = 600
-    private static let timeLimit = Duration.seconds(20)
+    private static let limits = ChildLimits(memory: 512 << 20, processorSeconds: 20, output: 256 << 20)
+    private static let timeLimit = Duration.seconds(limits.processorSeconds)
 
     static func convert(_ file: [UInt8]) async throws -> [UInt8] {
         let signatures = ["RIFF": "wav", "fLaC": "flac", "OggS": "ogg", "ID3": "mp3"]
@@ -62,7 +63,7 @@ enum AudioPrograms {
             try? files.removeItem(at: folder)
         }
         try Data(input).write(to: folder.appending(path: "in"))
-        let command = [path] + arguments(folder.path + "/in", folder.path + "/out")
+        let command = limits.confining([path] + arguments(folder.path + "/in", folder.path + "/out"))
         let status = await withTaskGroup(of: Int32.self) { group in
             group.addTask { await ChildProcess.run(command, inheriting: null, output: null) }
             group.addTask { (try? await Task.sleep(for: timeLimit)) == nil ? -1 : -2 }
