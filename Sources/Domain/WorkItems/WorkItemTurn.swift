@@ -92,12 +92,19 @@ struct WorkItemTurn {
         guard !conversation.isActive else { return }
         dropClaim()
         if progress.status.category != .closed {
-            progress.status = WorkItemStatus(item.details.closedStatus, category: .closed)
+            progress.status = WorkItemStatus(unnamedEndStatus, category: .closed)
         }
         if conversation.isErased {
             item.details.description = nil
             item.details.links = []
         }
+    }
+
+    /// A worktype's own closed status can state a result, such as "Paid", which only a completed item may get.
+    private var unnamedEndStatus: String {
+        let own = item.details.closedStatus
+        guard conversation.endReason != .completed, own != WorkItemStatus.neutralEnd else { return own }
+        return conversation.endReason == .expired ? "Expired" : "Cancelled"
     }
 
     private mutating func reconcileShelved() {

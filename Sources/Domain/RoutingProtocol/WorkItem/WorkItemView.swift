@@ -30,7 +30,7 @@ public struct WorkItemDetails: Sendable, Equatable, WireValue {  // wire: since=
     public static let linkLimit = 100
 
     public var worktype: String
-    /// The status that it gets from an end that names none, such as its expiry.
+    /// The status that it gets from a completion that names none.
     public var closedStatus: String
     public var description: String?
     /// Each has a URL as its value.
@@ -51,6 +51,9 @@ public struct WorkItemDetails: Sendable, Equatable, WireValue {  // wire: since=
 
 /// One of the statuses of an item's worktype.
 public struct WorkItemStatus: Sendable, Equatable, WireValue {  // wire: since=24
+    /// The default closed status. It states no result, so it fits every end.
+    package static let neutralEnd = "Closed"
+
     public var name: String
     public var category: StatusCategory
 

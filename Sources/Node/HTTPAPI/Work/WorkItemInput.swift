@@ -40,7 +40,7 @@ struct WorkItemInput {
         work.attributes = type.attributes(from: body["attributes"], over: nil, &problems)
         let status = body["status"]?.text.flatMap { self.status($0, after: $0) } ?? WorkItemStatus(type.initialStatus)
         if status.category == .closed { refuse("status", "must not be a closed status for a new item") }
-        var details = WorkItemDetails(worktype: body["worktype"]?.text ?? "", closedStatus: type.cancelledStatus.name)
+        var details = WorkItemDetails(worktype: body["worktype"]?.text ?? "", closedStatus: type.lastClosedStatus.name)
         read(into: &details)
         let now = services.now
         let (due, expiration) = type.dates(due: time("dueDate"), expiration: time("expirationDate"), at: now)
@@ -109,7 +109,7 @@ struct WorkItemInput {
             refuse("status", "must be a closed status")
         }
         var details = view.item.details
-        details.closedStatus = type.cancelledStatus.name
+        details.closedStatus = type.lastClosedStatus.name
         read(into: &details)
         if details != view.item.details { change.details = details }
         readPlace(into: &change, of: work)
@@ -234,8 +234,7 @@ struct WorkItemInput {
 }
 
 extension Worktype {
-    /// The status of a cancelled or expired item: the last closed one.
-    fileprivate var cancelledStatus: Status { statuses.last { $0.category == .closed } ?? initialStatus }
+    fileprivate var lastClosedStatus: Status { statuses.last { $0.category == .closed } ?? initialStatus }
 }
 
 extension WorkItemStatus {

@@ -167,7 +167,7 @@ def test_a_bulk_action_has_a_result_for_each_item_and_the_rights_of_its_route(ce
     untyped = work.source.post("/workitems", {"name": "Letter", "queue": work.queue})["id"]
     ids = [work.item(claim), "unknown", untyped, work.item(claim)]
     work.source.post(f"/workitems/{ids[3]}/cancel")
-    work.wait_for(ids[3], endReason="cancelled", status="Rejected")
+    work.wait_for(ids[3], endReason="cancelled", status="Cancelled")
     body = {"ids": ids, "action": "change", "input": {"priority": 4}}
 
     results = work.source.post("/workitems/bulk", body)["items"]

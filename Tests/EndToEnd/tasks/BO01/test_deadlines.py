@@ -69,6 +69,21 @@ def test_BO01_check_9_a_missed_alert_requeues_the_item_and_marks_the_agent(stack
     assert centre.accept(work.agent("Bob Ray")) == item
 
 
+def test_an_expired_or_cancelled_item_gets_no_status_that_states_a_result(stack, centre, work):
+    statuses = [{"name": "New", "category": "open"}, {"name": "Paid", "category": "closed"}]
+    claim, plain = work.worktype(defaults={"expirationSeconds": 900}, statuses=statuses), work.worktype("Letter")
+    expired, cancelled, completed, letter = (work.item(each) for each in (claim, claim, claim, plain))
+    for item, action in [(cancelled, "cancel"), (completed, "complete"), (letter, "cancel")]:
+        work.source.post(f"/workitems/{item}/{action}")
+
+    stack.advance(seconds=901)
+
+    for item, status in [(expired, "Expired"), (cancelled, "Cancelled"), (completed, "Paid"), (letter, "Closed")]:
+        work.wait_for(item, status=status, statusCategory="closed")
+    paid = work.source.get("/workitems", worktype=claim, status="Paid", includeTerminated="true")["items"]
+    assert [item["id"] for item in paid] == [completed]
+
+
 def test_BO01_check_12_an_expired_item_ends_and_is_not_offered(stack, centre, work):
     worktype = work.worktype(defaults={"expirationSeconds": 900})
     item = work.item(worktype, priority=100)

@@ -54,8 +54,7 @@ export const t = defineTexts({
   skill: "Skill",
   minimumProficiency: "Minimum proficiency",
   statuses: "Statuses",
-  statusesAbout:
-    "A task starts in the first open status. A waiting status pauses it, and a closed one ends it. A cancelled or expired task gets the last closed status.",
+  statusesAbout: "A task starts in the first open status. A waiting status pauses it, and a closed one ends it.",
   status: "Status",
   statusNumber: "Status {number}",
   category: "Category",
