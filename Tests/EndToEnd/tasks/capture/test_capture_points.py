@@ -59,6 +59,19 @@ def test_tables_apply_in_order_and_a_bad_result_fails_only_its_table(capture, wo
     assert [task["item"] for task in work.source.get("/captured-tasks", degraded="true")["items"]] == [item["id"]]
 
 
+def test_tasks_that_lack_a_failed_steps_results_are_counted_in_an_alert(capture, centre, crm):
+    capture.save(lookups=[capture.lookup(retries=0)])
+    capture.item(account="42")
+    crm.replies = [Reply({}, 404), Reply({}, 503)]
+
+    for _ in range(2):
+        capture.item(account="42")
+
+    alerts = centre.admin.get("/alerts", state="open", limit=500)["items"]
+    [alert] = [each for each in alerts if f"capturePoint={capture.id}&state=degraded" in each.get("link", "")]
+    assert "without its results: 2." in alert["detail"]
+
+
 def test_invalid_and_known_tasks_make_no_lookup(capture, work, other_centre, crm):
     capture.save(lookups=[capture.lookup()])
     direct = work.item(capture.worktype, externalTag="known")

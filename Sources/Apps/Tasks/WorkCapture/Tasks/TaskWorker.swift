@@ -28,6 +28,7 @@ struct TaskWorker: Sendable {
         let state: CapturedTask.State
         let point: String
         let division: String?
+        let isReleased: Bool
         let isResent: Bool
     }
 
@@ -206,7 +207,7 @@ struct TaskWorker: Sendable {
                     state = CASE WHEN is_acknowledged AND \(state == .failed) THEN 'held' ELSE \(state.rawValue) END,
                     errors = \(progress.verdict.errors.jsonText()), ignored = \(ignored.jsonText())
                 WHERE id = \(id) AND (state = 'pending' OR \(state == .created))
-                RETURNING state, point, division, EXISTS (SELECT FROM captured_tasks held
+                RETURNING state, point, division, is_released, EXISTS (SELECT FROM captured_tasks held
                     WHERE \(sql: Self.isResent)) AS is_resent
                 """)
             guard let task = try rows.first?.decode(FinishedTask.self) else { return }
@@ -222,6 +223,9 @@ struct TaskWorker: Sendable {
             if isErased { try await transaction.query("DELETE FROM captured_tasks WHERE id = \(id)") }
             if task.state == .held {
                 try await alert.raise(division: task.division, in: transaction)
+            } else if task.state == .created, progress.isDegraded, !task.isReleased {
+                try await DegradedTaskAlert(point: task.point, services: services)
+                    .count(division: task.division, in: transaction)
             }
         }
     }
