@@ -39,6 +39,14 @@ extension TandemClient {
         return try Self.decode(try await send("PATCH", Self.target(["customers", id]), body: body, headers: headers))
     }
 
+    /// Throws the refusal that creating a customer, or changing the one with this id, would get. Changes nothing.
+    public func checkCustomer(_ fields: CustomerFields, id: String? = nil) async throws {
+        let target = Self.target(["customers"] + (id.map { [$0] } ?? []), query: ["dryRun": "true"])
+        let response = try await send(
+            id == nil ? "POST" : "PATCH", target, body: try TandemJSON.encode(fields), headers: [Self.keyHeader(nil)])
+        guard response.status < 300 else { throw TandemError(response) }
+    }
+
     @discardableResult
     public func mergeCustomer(_ id: String, into primary: String, key: String? = nil) async throws -> Customer {
         try await post(["customers", primary, "merge"], ["customer": id], key: key)

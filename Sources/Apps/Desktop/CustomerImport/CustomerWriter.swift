@@ -43,9 +43,15 @@ final class CustomerWriter: Sendable {
         linesOfWarnings.withLock { $0 }.sorted { $0.key < $1.key }.map { ($0, Self.messages[$0] ?? $0, $1.sorted()) }
     }
 
+    /// Only the cluster knows the external ids of the customers that the user cannot see.
     @Sendable func predict(_ row: Record) async throws -> ImportOutcome {
-        guard let holder = try await holder(of: row) else { return .created }
-        return try change(of: holder, by: row) == nil ? .unchanged : .updated
+        guard let holder = try await holder(of: row) else {
+            try await cluster.checkCustomer(newCustomer(row))
+            return .created
+        }
+        guard let change = try change(of: holder, by: row) else { return .unchanged }
+        try await cluster.checkCustomer(change, id: holder.record.id)
+        return .updated
     }
 
     /// The locks keep two imports from each creating the customer.
@@ -64,10 +70,14 @@ final class CustomerWriter: Sendable {
     }
 
     private func create(_ row: Record) async throws -> ImportOutcome {
+        _ = try await cluster.createCustomer(newCustomer(row))
+        return .created
+    }
+
+    private func newCustomer(_ row: Record) -> CustomerFields {
         var fields = Self.fields(of: row.identity, segment: row.segment, attributes: row.attributes)
         fields.divisions = division.map { [$0] }
-        _ = try await cluster.createCustomer(fields)
-        return .created
+        return fields
     }
 
     /// Returns nil if the customer has changed since it was read.

@@ -47,13 +47,23 @@ public struct CustomerWriter: Sendable {
     public func change(
         _ before: CustomerView, to profile: CustomerProfile, identifiers: [CustomerIdentifier]
     ) async throws -> CustomerReply {
-        let removed = before.identifiers.filter { !([$0] + $0.otherSpellings).contains(where: identifiers.contains) }
+        try await requireRemovable(from: before.identifiers, keeping: identifiers)
+        return try await write(adding: identifiers.filter { !before.identifiers.contains($0) }) {
+            try await system.customer(id).update(profile, identifiers: identifiers, ifRevision: before.revision)
+        }
+    }
+
+    /// Throws the refusal that a write of these identifiers would get now, and changes nothing.
+    public func check(_ identifiers: [CustomerIdentifier], replacing old: [CustomerIdentifier]) async throws {
+        try await requireRemovable(from: old, keeping: identifiers)
+        _ = try await exclusiveIdentifiers(among: identifiers.filter { !old.contains($0) })
+    }
+
+    private func requireRemovable(from old: [CustomerIdentifier], keeping new: [CustomerIdentifier]) async throws {
+        let removed = old.filter { !([$0] + $0.otherSpellings).contains(where: new.contains) }
         do { try await requireNoHold(through: removed) } catch let error as UnreadableEntity {
             // Without any hold it does not matter who else has an unreadable identifier.
             guard try await LegalHolds.placed(system).isEmpty else { throw error }
-        }
-        return try await write(adding: identifiers.filter { !before.identifiers.contains($0) }) {
-            try await system.customer(id).update(profile, identifiers: identifiers, ifRevision: before.revision)
         }
     }
 
@@ -69,11 +79,7 @@ public struct CustomerWriter: Sendable {
         adding added: [CustomerIdentifier], _ commit: () async throws -> CustomerReply
     ) async throws -> CustomerReply {
         // Contacts follow a reservation at once, so these reads find the likely failures before the first one is made.
-        var exclusive: [CustomerIdentifier] = []
-        for identifier in added.sorted() {
-            let holders = try await system.identifier(identifier).holders()
-            if identifier.kind == .externalID, try await isFree(identifier, holders) { exclusive.append(identifier) }
-        }
+        let exclusive = try await exclusiveIdentifiers(among: added)
         guard system.node.format >= .v26 else { return try await awaitIndex(of: added, after: commit()) }
         let deadline = system.node.world.clock.now + Self.reservingTime
         var reserved: [CustomerIdentifier] = []
@@ -94,6 +100,17 @@ public struct CustomerWriter: Sendable {
         if case .view = reply { return reply }
         await cancel(reserved)
         return reply
+    }
+
+    /// Returns the external ids that no other record may get at the same time.
+    /// - Throws: ``Refusal/taken(_:by:)`` if another customer has one.
+    private func exclusiveIdentifiers(among added: [CustomerIdentifier]) async throws -> [CustomerIdentifier] {
+        var exclusive: [CustomerIdentifier] = []
+        for identifier in added.sorted() {
+            let holders = try await system.identifier(identifier).holders()
+            if identifier.kind == .externalID, try await isFree(identifier, holders) { exclusive.append(identifier) }
+        }
+        return exclusive
     }
 
     /// Returns false if a record that is merged with this customer has the external id.

@@ -11,6 +11,9 @@ enum CustomerRoutes {
     static let roles: [Role] = [.admin, .supervisor, .integration]
     static let readers = roles + [.compliance]
     private static let changeTries = 10
+    private static let dryRun = Route.QueryParameter(
+        name: "dryRun", schema: .choice(["true", "false"]), note: "Only checks the request, and changes nothing.")
+    private static let checked = Route.Answer(status: 204, note: "With dryRun: it would succeed.", schema: nil)
 
     static let identifierQuery = CustomerIdentifier.Kind.allCases.map {
         Route.QueryParameter(
@@ -23,8 +26,9 @@ enum CustomerRoutes {
 
     static let routes: [Route] = [
         Route(
-            method: "POST", template: all, summary: "Create a customer", roles: roles, body: .json(.customer),
-            answers: [.init(status: 201, note: "Created and committed.", schema: .customerView)],
+            method: "POST", template: all, summary: "Create a customer", roles: roles, query: [dryRun],
+            body: .json(.customer),
+            answers: [.init(status: 201, note: "Created and committed.", schema: .customerView), checked],
             handler: create),
         Route(
             method: "GET", template: all, summary: "Find customers by an identifier", roles: readers,
@@ -52,11 +56,12 @@ enum CustomerRoutes {
             return APIAnswer(200, CustomerBody.view(group?.whole ?? view, at: services.now)).tagged(view.revision)
         },
         Route(
-            method: "PATCH", template: one, summary: "Change a customer", roles: roles, body: .json(.customer),
-            isConditional: true,
+            method: "PATCH", template: one, summary: "Change a customer", roles: roles, query: [dryRun],
+            body: .json(.customer), isConditional: true,
             answers: [
                 .init(
-                    status: 200, note: "Changed. Lists other than consents are replaced whole.", schema: .customerView)
+                    status: 200, note: "Changed. Lists other than consents are replaced whole.", schema: .customerView),
+                checked,
             ],
             handler: change),
         Route(
@@ -73,11 +78,27 @@ enum CustomerRoutes {
     ]
 
     private static func create(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
+        if request.query[dryRun.name] == "true" { return try await check(request, over: nil, services) }
         let country = try await services.rules().country()
         let view = try await create(
             newID(for: request), in: divisions(request, services), country: country, request, services)
         return APIAnswer(201, CustomerBody.view(view, at: services.now)).tagged(view.revision)
             .with("Location", "\(all)/\(view.id)").warningOfAssumedNumbers(in: request, country: country)
+    }
+
+    /// Refuses the body as the creation of a customer would, or the change of this one.
+    private static func check(
+        _ request: APIRequest, over before: CustomerView?, _ services: APIServices
+    ) async throws -> APIAnswer {
+        if let before { _ = try request.expectedVersion(current: before.revision) }
+        let country = try await services.rules().country()
+        let (_, identifiers) = try CustomerBody.read(request.body, over: before, country: country, at: services.now)
+        _ = try divisions(request, current: before?.profile.divisions, services)
+        try await writing(request, services) {
+            try await CustomerWriter(before?.id ?? newID(for: request), services.system)
+                .check(identifiers, replacing: before?.identifiers ?? [])
+        }
+        return .noContent
     }
 
     /// Returns the same id for each repetition of a request with an idempotency key.
@@ -259,7 +280,9 @@ enum CustomerRoutes {
     }
 
     private static func change(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
-        try await change(request, services) { try await find(request.parameter("id"), request, services) }
+        func read() async throws -> CustomerView { try await find(request.parameter("id"), request, services) }
+        if request.query[dryRun.name] == "true" { return try await check(request, over: read(), services) }
+        return try await change(request, services, read: read)
     }
 
     /// Applies the request's body to a customer.

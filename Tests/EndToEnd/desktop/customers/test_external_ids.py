@@ -2,7 +2,7 @@
 
 from support.api import refused
 from support.customers import new_number
-from support.sheets import assert_refused, imported
+from support.sheets import assert_refused, imported, outcomes
 
 
 def test_a_second_customer_with_an_external_id_is_refused_until_the_first_gives_it_up(centre):
@@ -44,3 +44,18 @@ def test_another_divisions_external_id_is_refused_without_naming_its_customer(ce
 
     assert theirs not in refused(api.request("POST", "/customers", {"externalIds": [id]}), 409)["detail"]
     assert_refused(imported(api, "/customer-imports", f"customer id,name\n{id},Ann"), {2: "another division"})
+
+
+def test_a_dry_run_predicts_that_refusal_for_a_new_and_an_existing_customer(centre, other_centre):
+    taken, free, email = [centre.id("crm-1"), centre.id("crm-2")], centre.id("crm-3"), centre.email("ben")
+    other_centre.customer("Ann", externalIds=taken)
+    api = centre.user("Sue Park", ["supervisor"]).api
+    ben = api.post("/customers", {"name": "Ben", "emails": [email]})["id"]
+    file = f"customer id,name,email\n{taken[0]},Ann,\n{taken[1]},Ben,{email}\n{free},Cy,"
+
+    plan = imported(api, "/customer-imports", file, dryRun=True)
+
+    assert_refused(plan, {2: "another division", 3: "another division"})
+    assert api.request("PATCH", f"/customers/{ben}?dryRun=true", {"name": "Bert"}).status_code == 204
+    assert (api.get(f"/customers/{ben}")["name"], api.get("/customers", externalId=free)["items"]) == ("Ben", [])
+    assert outcomes(imported(api, "/customer-imports", file)) == outcomes(plan) == {"created": 1, "refused": 2}
