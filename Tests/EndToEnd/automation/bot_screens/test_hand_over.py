@@ -51,7 +51,9 @@ def test_the_trial_shows_a_question_back_a_read_back_and_the_cause_of_a_hand_ove
     model.reply("Message: Paris", {"intent": ["book-flight", "opening-hours"]})
     bot = knowledge.bot(intents=LABELLED, provider=model.provider(), recognition="languageModel")
     editor = open_as("rulesAuthor", f"bots/{bot}?tab=settings")
-    editor.page.get_by_label("Confirm before acting").check()
+    confirms = editor.page.get_by_label("Confirm before acting")
+    expect(confirms.locator("option:checked")).to_have_text("If the task changes another system")
+    confirms.select_option(label="Always")
     editor.tab("Intents")
     editor.field("Name in a read-back", "Slot 2").fill("Departure")
 

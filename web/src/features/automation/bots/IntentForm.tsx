@@ -86,7 +86,7 @@ export function IntentForm({ editor, references, intent, position, onPasteTable 
               label={t("readBack")}
               hint={t("readBackHint")}
               options={[
-                [undefined, t(bot.confirms ? "readBack.botOn" : "readBack.botOff")],
+                [undefined, t(`readBack.bot.${bot.confirms ?? "default"}`)],
                 [true, t("readBack.always")],
                 [false, t("readBack.never")],
               ]}

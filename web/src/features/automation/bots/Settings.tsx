@@ -19,6 +19,11 @@ const recognitions = (["examples", "languageModel", "engine", "dialogflow", "lex
   (id) => [id, t(`recognition.${id}`)] as const,
 );
 const answerModes = (["highlight", "generate"] as const).map((id) => [id, t(`answerMode.${id}`)] as const);
+const readBacks = [
+  [undefined, t("readBack.ifChanging")],
+  [true, t("readBack.always")],
+  [false, t("readBack.never")],
+] as const;
 const messages = [
   "question",
   "anythingElse",
@@ -112,7 +117,9 @@ export function Settings({ editor, references, channels }: SettingsProps) {
               </div>
             </>
           )}
-          {!isService && <FlagField at="/confirms" label={t("confirms")} hint={t("confirmsHint")} />}
+          {!isService && (
+            <SelectField at="/confirms" label={t("confirms")} hint={t("confirmsHint")} options={readBacks} />
+          )}
         </Section>
         <Section title={t("knowledge")} description={t("knowledgeAbout")}>
           <ReferencesField at="/knowledgeBases" label={t("knowledgeBases")} among={references["knowledge-bases"]} />
