@@ -6,9 +6,15 @@ import TandemSDK
 /// The skills and media of all agents, which are read again after a change of the configuration.
 struct AgentAbilities: Sendable {
     struct Ability: Sendable {
-        let skills: Set<String>
+        /// The level of each skill.
+        let skills: [String: Double]
         /// The agent's utilization leaves no capacity for these, even without other work.
         let refusedMedia: Set<MediaType>
+
+        func meets(_ request: SkillRequest) -> Bool {
+            guard let level = skills[request.skill] else { return false }
+            return level >= request.minimumProficiency ?? 0 && level <= request.maximumProficiency ?? .infinity
+        }
     }
 
     /// Pages of 500.
@@ -28,8 +34,11 @@ struct AgentAbilities: Sendable {
             for _ in 0..<Self.pageLimit {
                 let page = try await cluster.exportedDocuments(kind: "agents", after: cursor)
                 for agent in page.items {
+                    let levels: [(String, Double)] = agent.items(at: "skills").map {
+                        ($0.string(at: "skill") ?? "", $0["proficiency"]?.number ?? 1)
+                    }
                     abilities[agent.string(at: "id") ?? ""] = Ability(
-                        skills: Set(agent.items(at: "skills").compactMap { $0.string(at: "skill") }),
+                        skills: Dictionary(levels, uniquingKeysWith: max),
                         refusedMedia: MediaType.refused(by: agent, utilization: shared))
                 }
                 cursor = page.nextCursor

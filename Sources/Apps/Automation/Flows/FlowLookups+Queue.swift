@@ -54,7 +54,7 @@ extension FlowLookups {
     private func staffing(
         of queue: String, for media: [MediaType], with skills: [String], _ cluster: TandemClient
     ) async throws -> (onQueue: Int, free: Int) {
-        var needed = skills
+        var needed = skills.map { SkillRequest($0) }
         if !skills.isEmpty,
             try await cluster.document(.configuration(.queues, queue))["evaluation"] == "disregardSkills"
         {

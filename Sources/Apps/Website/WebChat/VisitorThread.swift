@@ -286,9 +286,7 @@ struct VisitorThread: Sendable {
         let topic = topic(of: visitor)
         var request = NewConversation(
             mediaType: session.mode.mediaType, queue: topic.queue, serviceLine: topic.serviceLine)
-        request.skills = topic.skills?.map {
-            SkillRequest($0.skill, minimumProficiency: $0.minimumProficiency, maximumProficiency: $0.maximumProficiency)
-        }
+        request.skills = topic.skillRequests
         request.language = topic.language
         request.priority = topic.priority
         if let target = referral?.target {

@@ -215,6 +215,12 @@ struct WebTopic: APIModel {
     let language: String?
     let priority: Int?
 
+    var skillRequests: [SkillRequest]? {
+        skills?.map {
+            SkillRequest($0.skill, minimumProficiency: $0.minimumProficiency, maximumProficiency: $0.maximumProficiency)
+        }
+    }
+
     func problems(at pointer: String) -> [FieldProblem] {
         let reversed = (skills ?? []).enumerated().filter { $1.minimumProficiency ?? 0 > $1.maximumProficiency ?? 5 }
         let target =

@@ -70,6 +70,8 @@ public struct SkillRequest: Codable, Sendable {
     public var skill: String
     public var minimumProficiency: Double?
     public var maximumProficiency: Double?
+    /// Whether a queue's cascade may drop it.
+    public var supplementary: Bool?
 
     public init(_ skill: String, minimumProficiency: Double? = nil, maximumProficiency: Double? = nil) {
         self.skill = skill

@@ -16,6 +16,8 @@ public struct ServiceLine: Decodable, Sendable {
     public let division: String?
     public let addresses: [String]?
     public let queue: String
+    public let skills: [SkillRequest]?
+    public let language: String?
     public let schedule: String?
     public let menu: Menu?
 }

@@ -76,3 +76,26 @@ def test_only_the_subject_without_agents_is_marked(centre, people):
     widget.start(topic="Returns")
 
     expect(widget.notice).to_have_text(NOBODY)
+
+
+def test_agents_without_the_required_skill_are_nobody_unless_the_queue_drops_it(centre):
+    tax = centre.skill("Tax")
+    skills = [{"skill": tax}]
+    rings = [{"waitSeconds": 600, "dropSkills": [tax]}, {"waitSeconds": 600}]
+    strict, relaxed = centre.queue("Strict"), centre.queue("Relaxed", routing={"then": "bullseye", "rings": rings})
+    centre.admin.put(f"/queues/{relaxed}/members/{centre.busy_agent(strict).id}", {})
+    line = centre.create("service-lines", "Tax", division=centre.division, queue=strict, skills=skills)
+    topics = {
+        "strict": {"queue": strict, "skills": skills},
+        "line": {"serviceLine": line},
+        "relaxed": {"queue": relaxed, "skills": skills},
+        "plain": {"queue": strict},
+    }
+    deployment = centre.deployment(topics=[{"id": id, "label": id} | fields for id, fields in topics.items()])
+    visitors = {id: centre.visitor(deployment, topic=id) for id in topics}
+    for visitor in visitors.values():
+        centre.wait_for_state(visitor.say("Hello"), "waiting")
+
+    settings = visitors["plain"].api.get(f"/widget/deployments/{deployment}")
+    assert [topic["id"] for topic in settings["topics"] if topic.get("unstaffed")] == ["strict", "line"]
+    assert [id for id, visitor in visitors.items() if visitor.status().get("unstaffed")] == ["strict", "line"]

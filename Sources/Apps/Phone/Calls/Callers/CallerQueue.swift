@@ -50,7 +50,7 @@ struct CallerQueue {
         _ waiting: Conversation, _ settings: VoiceQueue, after seconds: Double, in session: isolated CallSession
     ) async throws -> Bool {
         if let message = settings.message { await line.say(message, settings.translations) }
-        let isUnstaffed = await session.exchange.staffing.hasNobody(in: waiting.queue, for: waiting.mediaType)
+        let isUnstaffed = await session.exchange.staffing.hasNobody(for: waiting)
         if isUnstaffed, settings.announcesPosition || settings.announcesWait {
             await line.say(SpokenText.nobodyOnQueue)
         }

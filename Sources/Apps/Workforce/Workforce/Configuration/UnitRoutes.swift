@@ -75,12 +75,20 @@ enum UnitRoutes {
                 workPlan: unit.members[id]?.plan.map { unit.plans[$0].id }, groups: groups.map { unit.groups[$0].id })
         }
         let imported = try await DemandStore(database: call.services.database).dayCounts(of: unit.groups.map(\.id))
+        let unplanned = try await unit.unplannedSkills(call.services)
         let groups = unit.groups.map { id, group in
             let able = agents.filter { $0.groups.contains(id) }
             let queue = staff.setup.queues[group.queue]
             let method = ["bullseye": "bullseye routing", "conditionalGroups": "conditional groups"][
                 queue?["routing"]?["then"]?.text ?? ""]
+            let lacking = unplanned[id, default: []].sorted().first { skill in
+                queue?["evaluation"] != "disregardSkills" && able.contains { !staff.skills(of: $0.id).contains(skill) }
+            }
             let warnings: [String?] = [
+                lacking.map {
+                    "Recent contacts needed the skill \($0), which some of its agents lack. "
+                        + "Add a planning group with that skill, or schedules count on those agents too."
+                },
                 method.map {
                     "The queue uses \($0), which the staffing formulas do not cover. It is planned by replay."
                 },

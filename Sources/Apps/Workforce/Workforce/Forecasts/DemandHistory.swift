@@ -19,6 +19,17 @@ extension PlanningUnit {
         return counts
     }
 
+    /// Returns, by group, the skills that its contacts of the last four weeks needed, and that it does not name.
+    func unplannedSkills(_ services: Services) async throws -> [String: Set<String>] {
+        var skills: [String: Set<String>] = [:]
+        let period = [services.now - 28 * 86_400, services.now]
+        for row in try await RecordedDemand(services).totals(between: period, queues: groups.map(\.document.queue)) {
+            guard let group = group(queue: row.queue, mediaType: row.mediaType, skills: row.skills) else { continue }
+            skills[groups[group].id, default: []].formUnion(Set(row.skills).subtracting(groups[group].document.skills))
+        }
+        return skills
+    }
+
     /// Returns each group's whole days. Imported days replace recorded ones.
     ///
     /// Days without a contact in the week up to them, and those of which reporting missed a part, have no data.
