@@ -51,7 +51,15 @@ package enum Workspaces: Feature {
             passages text[] NOT NULL, lines text[] NOT NULL, terms text[] NOT NULL
         );
         CREATE INDEX ON workspace_texts USING gin (terms);
+        """,
         """
+        -- These pictures were stored as plain downloads.
+        UPDATE workspace_files SET content_type = picture.type
+        FROM workspace_documents AS item,
+            (VALUES ('avif', 'image/avif'), ('bmp', 'image/bmp'), ('hei[cf]', 'image/heic'), ('tiff?', 'image/tiff'))
+                AS picture (ending, type)
+        WHERE item.id = document AND content_type = 'application/octet-stream' AND item.name ~* ('[.]' || ending || '$')
+        """,
     ]
 
     package static func declare(in declarations: inout Registry.Declarations) {

@@ -41,7 +41,10 @@ package struct Payment: APIModel {
 
     private static func idPrefix(ofRun key: String) -> String { String(digest(of: [key]).prefix(14)) }
 
-    /// Whether the run with this key has taken it. An earlier release stored the step's whole key as the id.
+    /// Whether the run with this key has taken it.
+    ///
+    /// An earlier release used the step's whole key as the id. No migration can shorten such an id: the gateway knows
+    /// the charge by it, and a repair rebuilds it from the ``PaymentTrail`` in the cluster.
     package func belongs(toRun key: String) -> Bool { id.hasPrefix(Self.idPrefix(ofRun: key)) || id.hasPrefix(key) }
 
     /// Returns the payment as it is while this card is charged.

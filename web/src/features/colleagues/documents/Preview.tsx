@@ -1,12 +1,11 @@
 import { useLoad } from "../../../shared/api";
 import type { WorkspaceDocument } from "../../../shared/api/generated";
-import { isImage, PdfPages, readStoredFile, StoredFile } from "../../../shared/conversation";
+import { PdfPages, readStoredFile, StoredFile } from "../../../shared/conversation";
 import { WhenLoaded } from "../../../shared/ui";
 import { versionAddress } from "./describe";
 import { t } from "./texts";
 
 const textLimit = 200_000;
-const pictureName = /\.(avif|bmp|hei[cf]|tiff?)$/i;
 const textName = /\.(txt|md|csv|tsv|log|json|ya?ml|xml)$/i;
 
 /** Shows the current version of a PDF file, a picture or a short text. */
@@ -18,12 +17,10 @@ export function Preview({ document: { id, name, version, contentType, size } }: 
         <PdfPages address={address} />
       </div>
     );
-  // A picture that an earlier release has stored has no type. The server goes by its content.
-  const type = isImage(contentType) || !pictureName.test(name) ? contentType : "image/*";
-  if (type.startsWith("image/"))
+  if (contentType.startsWith("image/"))
     return (
       <div className="documents-image">
-        <StoredFile name={name} contentType={type} address={address} />
+        <StoredFile name={name} contentType={contentType} address={address} />
       </div>
     );
   return textName.test(name) && size <= textLimit ? <TextPreview address={address} /> : <NoPreview />;
