@@ -192,6 +192,7 @@ struct ScenarioReading {
     private mutating func readCourse(of item: inout Scenario.Interaction, _ value: JSONValue, _ pointer: String) {
         func time(_ name: String) -> Instant? { value[name].flatMap(RuleReading.span).map { .zero + $0 } }
         item.subscriber = agentID(value["routing"]?["subscriber"], "\(pointer)/routing/subscriber")
+        item.continuation = value["continues"]?.text.flatMap(Scenario.Continuation.init)
         item.ownerWait = value["ownerWaitSeconds"].flatMap(RuleReading.span)
         if item.ownerWait != nil, item.direct == nil { note("\(pointer)/ownerWaitSeconds", "needs routing.direct") }
         item.ageOffset = value["routingAgeOffset"].flatMap(RuleReading.span) ?? .zero

@@ -86,6 +86,11 @@ public struct Scenario: Sendable {
         public var length: TimeSpan
     }
 
+    /// The reason why an interaction is routed again, without being a new entry in its queue's statistics.
+    public enum Continuation: String, CaseIterable, Sendable {
+        case transfer, followUp
+    }
+
     /// One interaction with its customer's and agent's behaviour.
     public struct Interaction: Sendable {
         public var id: String
@@ -105,6 +110,7 @@ public struct Scenario: Sendable {
         /// How long it waits for ``direct`` even while that agent is away.
         public var ownerWait: TimeSpan?
         public var subscriber: AgentID?
+        public var continuation: Continuation?
         public var ageOffset = TimeSpan.zero
         /// When its service line opens, if that is closed at its arrival.
         public var opening: Instant?

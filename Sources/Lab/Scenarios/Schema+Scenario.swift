@@ -151,6 +151,7 @@ extension Schema {
         .optional("lastAgent", .identifier),
         .optional("routing", .object([.optional("direct", .identifier), .optional("subscriber", .identifier)])),
         .optional("ownerWaitSeconds", seconds), .optional("routingAgeOffset", signedSeconds),
+        .optional("continues", .choice(Scenario.Continuation.allCases.map(\.rawValue))),
         .optional("opensAt", seconds), .optional("closesAt", seconds), .optional("cancelledAt", seconds),
         .optional(
             "parked",

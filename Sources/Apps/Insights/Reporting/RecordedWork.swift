@@ -33,6 +33,8 @@ package struct RecordedWork: Sendable {
         package let events: [Event]
         /// False for outbound work, consults and conferences.
         package let isRouted: Bool
+        /// `transfer` or `followUp`, for routed work that is no new entry in the queue's statistics.
+        package let continues: String?
         /// Whether the same conversation left the previous entry of the list as this one began.
         package let followsPrevious: Bool
         package let outcome: Outcome?
@@ -45,6 +47,8 @@ package struct RecordedWork: Sendable {
         /// Includes hold and parking. Nil until the agent has disconnected.
         package let talk: Double?
         package let afterContact: Double
+
+        package var isCounted: Bool { isRouted && continues == nil }
     }
 
     package private(set) var entries: [Entry] = []
@@ -78,32 +82,37 @@ package struct RecordedWork: Sendable {
         in database: some SQLExecutor
     ) async throws {
         func seconds(_ time: SQL) -> SQL { "extract(epoch FROM \(sql: time) - \(origin)::timestamptz)" }
+        let waitEnd: SQL =
+            "CASE WHEN continues IS NULL THEN \(raw: Metric.acceptanceTime) ELSE coalesce(answered, ended) END"
         let from = period.lowerBound
         let to = period.upperBound
         entries = try await database.query(
             """
             SELECT \(sql: seconds("entered")) AS time, queue, media AS media_type, class AS contact_class, priority,
-                \(sql: seconds("CASE role WHEN 'owner' THEN offered ELSE answered END")) AS began, routing,
+                \(sql: seconds("arrived")) AS began, routing,
                 (SELECT coalesce(json_agg(json_build_object('type', type, 'time', \(sql: seconds("time")))
                     ORDER BY time), '[]')
                  FROM report_interactions, json_to_recordset(events::json) AS event (type text, time timestamptz)
                  WHERE conversation = leg.conversation AND number = leg.interaction
                     AND type = ANY(\(Event.Kind.allCases.map(\.rawValue)))
                     AND time BETWEEN leg.began AND coalesce(leg.ended, 'infinity')) AS events,
-                role = 'owner' AS is_routed, nullif(agent, '') AS agent,
+                role = 'owner' OR continues IS NOT NULL AS is_routed, continues, nullif(agent, '') AS agent,
                 CASE WHEN outcome = ANY(\(Outcome.allCases.map(\.rawValue))) THEN outcome END AS outcome,
                 to_json(array_remove(string_to_array(array_to_string(coalesce(terms, skills), ' '), ' '), ''))
                     AS skills,
                 (entered - lag(ended) OVER (PARTITION BY conversation ORDER BY ticket) < '1 minute') IS TRUE
                     AS follows_previous,
-                \(sql: seconds("\(raw: Metric.acceptanceTime)")) AS wait_end,
+                \(sql: seconds(waitEnd)) AS wait_end,
                 \(sql: seconds("overflowed")) AS overflowed,
                 target / 1000 AS target, coalesce((talk + hold) / 1000, extract(epoch FROM ended - answered)) AS talk,
                 coalesce(wrapup / 1000, 0) AS after_contact,
                 (SELECT coalesce(sum(coalesce(ring / 1000, extract(epoch FROM ended - alerted))), 0) FROM report_legs
                  WHERE conversation = leg.conversation AND ticket = leg.ticket) AS ring
             FROM report_legs AS leg,
-                LATERAL (SELECT CASE role WHEN 'owner' THEN coalesce(requeued, offered) ELSE answered END AS entered)
+                LATERAL (SELECT CASE WHEN role IN ('transfer', 'followUp') THEN role END AS continues) AS kind,
+                LATERAL (SELECT CASE WHEN role = 'owner' THEN offered WHEN continues IS NULL THEN answered
+                    ELSE began END AS arrived) AS arrival,
+                LATERAL (SELECT CASE role WHEN 'owner' THEN coalesce(requeued, arrived) ELSE arrived END AS entered)
                     AS start
             WHERE began >= \(enteredSince) AND began < \(to) AND entered < \(to) AND part = 0
                 AND coalesce(answered, ended, 'infinity') >= \(from) AND queue = ANY(\(queues))

@@ -141,6 +141,8 @@ extension Replay {
         var routing = RoutingRequest(priority: plan.priority, skills: plan.skills, targets: targets)
         routing.contactClass = plan.contactClass
         routing.ageOffset = plan.ageOffset
+        routing.isFollowUp = plan.continuation == .followUp
+        if plan.continuation == .transfer { passedOn.insert(plan.id) }
         routing.opening = plan.opening.map(time)
         routing.closing = plan.closing.map(time)
         let work = NewConversation(

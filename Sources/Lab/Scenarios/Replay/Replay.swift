@@ -32,6 +32,8 @@ public struct Replay {
     var predictions: [Ticket: Prediction] = [:]
     /// Conversations that have ended and are still in memory, and their number at which the next sweep is due.
     var endedConversations: [String] = []
+    /// The transfers to colleagues whose first ticket has yet to reach its queue.
+    var passedOn: Set<String> = []
     private var sweepAt = 1
     private var queues: [QueueID: Cell<QueueState>] = [:]
     private(set) var agents: [AgentID: Cell<AgentState>] = [:]
@@ -220,6 +222,10 @@ public struct Replay {
 
     private mutating func give(_ message: Message) {
         switch message {
+        case .queue(let id, .enqueue(var entry)) where !passedOn.isEmpty:
+            // The conversation cannot know that it had an agent before the replay created it.
+            if passedOn.remove(entry.ticket.conversation.key) != nil { entry.isPassedOn = true }
+            _ = give(id, .enqueue(entry))
         case .queue(let id, let command): _ = give(id, command)
         case .agent(let id, let command): _ = give(id, command)
         case .conversation(let id, let command): _ = give(id.key, command)

@@ -99,6 +99,25 @@ def test_a_transfer_occupies_the_colleague_and_is_no_wait_in_the_queue(centre, m
     assert morning.review(WAIT, "queues", "Sales", routing=stages(90)) == [300, 45]
 
 
+@pytest.mark.parametrize("action", ["transfer", "snooze"])
+def test_work_that_returns_to_an_absent_agent_occupies_a_colleague(centre, morning, action):
+    ann, cy = morning.open("Ann", "Cy", routing=stages(900))
+    passed = morning.call("connected", mediaType="email", routing={"direct": ann if action == "transfer" else cy})
+    now = advance(centre.stack, 100)
+    if action == "transfer":
+        centre.admin.post(f"/conversations/{passed}/transfer", {"agent": cy})
+        until(lambda: (cy, "connected") in centre.offers_made(passed), "Cy to take the mail")
+    else:
+        morning.act(passed, "snooze", "snoozed", until=(now + timedelta(hours=1)).isoformat())
+        morning.act(passed, "wake", "connected")
+    advance(centre.stack, 10)
+    finish(centre, morning.call("connected", mediaType="email"), 50)
+    finish(centre, passed, 550)
+    wait_until_reported(centre, morning.day, handled=3)
+
+    assert morning.what_if(WAIT, kind="removeAgent", agent=cy) == [0, 300]
+
+
 def test_a_label_limits_an_agent_who_has_room_for_more_chats(centre, morning):
     morning.open("Ann")
     limit = {"utilization": {"labels": {"hard": {"maximum": 1}}}}

@@ -48,7 +48,7 @@ extension DayModel {
         let callsBack =
             entry.mediaType == "voice" && setup.queues[entry.queue]?["overflow"]?["action"]?.text == "callback"
         let waiting = JSONValue.fields([
-            "contactClass": entry.contactClass.map(JSONValue.text),
+            "contactClass": entry.contactClass.map(JSONValue.text), "continues": entry.continues.map(JSONValue.text),
             "patienceSeconds": contact.patience.map(Self.seconds),
             "ringSeconds": Self.seconds(min(contact.handling?.ring ?? 0, CentreSetup.alertSeconds)),
             "number": callsBack ? .text("+4930\(20_000_000 + index)") : nil,

@@ -14,7 +14,7 @@ struct Estimates {
     init(_ contacts: [Contact], _ setup: CentreSetup) {
         var waits: [String: [(seconds: Double, isAbandoned: Bool)]] = [:]
         var handlings: [String: [Contact.Handling]] = [:]
-        for contact in contacts where contact.arrival.isRouted {
+        for contact in contacts where contact.arrival.isCounted {
             for group in Self.groups(of: contact) {
                 waits[group, default: []].append((contact.waited, contact.patience != nil))
                 if let handling = contact.handling { handlings[group, default: []].append(handling) }
@@ -58,7 +58,8 @@ struct Estimates {
         var contact = recorded
         let groups = Self.groups(of: contact)
         let medium = contact.arrival.mediaType
-        if contact.patience == nil, contact.arrival.isRouted {
+        // No customer waits for a follow-up.
+        if contact.patience == nil, contact.arrival.isRouted, contact.arrival.continues != "followUp" {
             let group = groups.first { curves[$0]?.abandons ?? 0 >= Self.enough } ?? medium
             contact.patience = curves[group]?.patience(beyond: contact.waited, chance: random.fraction())
         }

@@ -55,7 +55,7 @@ package struct RecentWork: Sendable {
                 let agent = fields[2].text, arrivals.indices.contains(index)
             else { return nil }
             let entry = arrivals[index]
-            guard entry.queue == queue, entry.isRouted else { return nil }
+            guard entry.queue == queue, entry.isCounted else { return nil }
             let skills = entry.skills.map { String($0.prefix { $0 != ":" }) }
             return (
                 agent,

@@ -33,7 +33,7 @@ struct Counts {
     /// Counts the record as a queue does: an entry when it arrives, and its outcome when its wait ends.
     static func intervals(of work: RecordedWork, until end: Double) -> JSONValue {
         var queues: [String: [Int: Counts]] = [:]
-        for entry in work.entries where entry.isRouted {
+        for entry in work.entries where entry.isCounted {
             func add(_ name: String, _ amount: Double = 1, at time: Double) {
                 let start = Int(time + Double(DayModel.lead)) / halfHour * halfHour
                 queues[entry.queue, default: [:]][start, default: Counts()][name] += amount

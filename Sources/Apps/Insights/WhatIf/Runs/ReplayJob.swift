@@ -118,7 +118,7 @@ struct ReplayJob: Sendable {
         guard work.entries.count <= DayModel.recordedLimit else {
             throw Problem.conflict("The day has more than \(DayModel.recordedLimit) contacts. Choose one division.")
         }
-        guard work.entries.contains(where: { $0.isRouted && $0.waitEnd ?? 0 >= 0 }) else {
+        guard work.entries.contains(where: { $0.isCounted && $0.waitEnd ?? 0 >= 0 }) else {
             throw Problem.conflict(
                 "No contacts were recorded in these queues on \(run.request.date). Choose another day.")
         }
