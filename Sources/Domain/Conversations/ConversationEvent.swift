@@ -84,4 +84,5 @@ public enum ConversationEvent: WireValue, Equatable {  // wire: since=23
     case agentsExcluded([AgentID])  // wire: tag=50 since=25 0.limit=NewConversation.allExcludedLimit
     /// This queue counts the conversation as answered at the next reply. Nil once no queue waits for one.
     case replyAwaited(by: QueueID?)  // wire: tag=51 since=26
+    case firstRepliesSet([FirstReply])  // wire: tag=54 since=26 0.limit=FirstReply.limit
 }

@@ -32,6 +32,7 @@ package struct ConversationTurn {
         _ reply: ConversationReply, since before: ConversationState
     ) -> Decision<ConversationState> {
         if !events.isEmpty {
+            correctReplies()
             keepVerification(of: before)
             updateJourney(since: before)
         }
@@ -50,6 +51,7 @@ package struct ConversationTurn {
         case .withdrawn(let ticket, let wasConnected, let triedDirect, let attempts):
             withdrawn(ticket, wasConnected: wasConnected, triedDirect: triedDirect, attempts)
         case .tooLate(let ticket): tooLate(ticket)
+        case .replyCounted(let entry, let time): replyCounted(entry, at: time)
         case .leaveQueue(let ticket, let action): leaveQueue(ticket, action)
         case .wrapUpTimedOut(let ticket, let attempt, let code):
             wrapUpTimedOut(SegmentID(ticket, attempt: attempt), code)

@@ -32,10 +32,11 @@ extension ConversationState {
     }
 
     /// Version 1 omits absent parts. Times are offsets from the creation, and a segment's times are offsets from its
-    /// offer. Version 2 (format 26) ends with the queue that awaits a reply, and is used while there is one.
+    /// offer. Version 2 (format 26) ends with the awaited and the first replies, and is used while there are any.
     public func encodeState(into writer: inout ByteWriter) {
         let parts = parts
-        writer.write(queueAwaitingReply == nil ? 1 : Self.stateVersion)
+        let hasReplies = queueAwaitingReply != nil || !firstReplies.isEmpty
+        writer.write(hasReplies ? Self.stateVersion : 1)
         writer.write(parts.rawValue)
         if let work { writer.write(work) }
         writer.write(created)
@@ -60,9 +61,10 @@ extension ConversationState {
         if !participants.isEmpty { writer.write(participants) }
         writer.writeCount(segments.count)
         for segment in segments { segment.encodeState(into: &writer, since: created, in: currentQueue) }
-        if let queueAwaitingReply {
+        if hasReplies {
             writer.require(.v26)
             writer.write(queueAwaitingReply)
+            writer.write(firstReplies)
         }
     }
 
@@ -100,7 +102,10 @@ extension ConversationState {
         for _ in 0..<(try reader.readCount(each: 5, limit: Self.segmentLimit)) {
             segments.append(try Segment(decodingState: &reader, of: id, since: created, in: currentQueue))
         }
-        if version >= 2 { queueAwaitingReply = try reader.read(QueueID.self) }
+        if version >= 2 {
+            queueAwaitingReply = try reader.readOptional()
+            firstReplies = try reader.readList(limit: FirstReply.limit)
+        }
     }
 }
 

@@ -65,6 +65,8 @@ public struct ConversationState: Entity, Equatable {
     public internal(set) var transcript: Transcript?
     /// The queue whose entry the next reply answers.
     var queueAwaitingReply: QueueID?
+    /// Oldest first.
+    var firstReplies: [FirstReply] = []
     var pending: Pending?
     var requestedEnd: EndReason?
     /// The request that reopens the conversation, if the customer wrote after its end was requested.
@@ -109,6 +111,7 @@ public struct ConversationState: Entity, Equatable {
         case .transcriptBegun(let key): transcript = Transcript(key: key)
         case .posted(let time): transcript?.note(at: time)
         case .replyAwaited(let queue): queueAwaitingReply = queue
+        case .firstRepliesSet(let replies): firstReplies = replies
         case .redacted(let step): transcript?.apply(step)
         case .deliveryPending(let number): transcript?.deliveries.track(number)
         case .deliveryReported(let report): transcript?.deliveries.record(report)

@@ -41,6 +41,8 @@ extension ConversationState {
             state.work != nil, state.lastTicket < .max / 2
         else { return nil }
         state.transcript?.inherit()
+        // A backup has no statistics to correct.
+        state.firstReplies = []
         // The real duration of open segments is unknown, and no agent has a slot for them.
         for index in state.segments.indices {
             let segment = state.segments[index]

@@ -43,7 +43,7 @@ extension ConversationTurn {
             [.init("number", .number(Double(message.number))), .init("from", .text(content.sender.name))]
                 + (content.sender.agent.map { [.init("agent", .text($0.key))] } ?? [])
                 + (content.isForward ? [.init("forward", .flag(true))] : []))
-        if content.sender.agent != nil, !content.isForward { settleReply(isReplied: true) }
+        if content.sender.agent != nil, !content.isForward { noteReply(message.number) }
         if content.sender == .customer, context.planted != .snoozeIgnoresReply { wake(.reply) }
         return .posted(message.number, at: message.time)
     }

@@ -59,6 +59,7 @@ public enum QueueEvent: WireValue, Equatable {  // wire: since=23
     case replyAwaited(Ticket)  // wire: tag=27 since=26
     /// Ends the wait of a conversation's ``AwaitedReply``.
     case replySettled(ConversationID, isReplied: Bool)  // wire: tag=28 since=26
+    indirect case replyCorrected(AwaitedReply, from: WaitEnd?, to: WaitEnd?)  // wire: tag=29 since=26
 
     /// The reason for closing a ticket, as far as the statistics distinguish it.
     public enum Closing: UInt8, Sendable, WireValue {  // wire: since=23

@@ -20,7 +20,12 @@ extension QueueState {
             guard let queued = tickets[ticket], case .connected(_, let since) = queued.state else { return }
             uncountAnswer(queued, since)
         case .replySettled(let conversation, let isReplied):
-            if let awaited = awaitedReplies[conversation] { endWait(of: awaited, isReplied: isReplied, at: time) }
+            guard let awaited = awaitedReplies[conversation] else { return }
+            endWait(of: awaited, repliedAfter: isReplied ? max(.zero, time - awaited.entered) : nil, at: time)
+        case .replyCorrected(let entry, let old, let new):
+            // The conversation's clock can be ahead of this shard's.
+            if let old { resumeWait(of: entry, repliedAfter: old.wait, at: min(old.time, time)) }
+            if let new { endWait(of: entry, repliedAfter: new.wait, at: min(new.time, time)) }
         case .returned(let ticket, let outcome, _):
             guard let queued = tickets[ticket], queued.isCounted || queued.isPassedOn else { return }
             if case .connected(_, let since) = queued.state { return uncountAnswer(queued, since) }
@@ -63,14 +68,27 @@ extension QueueState {
     /// Returns the ticket's wait in this queue, and whether it met the service level.
     private func answer(_ queued: QueuedTicket, at time: Instant) -> (wait: TimeSpan, isInTime: Bool) {
         let wait = time - queued.entered
-        return (wait, settings.answerTime(of: queued.rankedMedia).map { wait <= $0 } ?? false)
+        return (wait, meetsTarget(wait, queued.rankedMedia))
     }
 
-    private mutating func endWait(of awaited: AwaitedReply, isReplied: Bool, at time: Instant) {
-        let wait = time - awaited.entered
-        let isInTime = settings.answerTime(of: awaited.media).map { wait <= $0 } ?? false
+    private func meetsTarget(_ wait: TimeSpan?, _ media: MediaType) -> Bool {
+        guard let wait, let target = settings.answerTime(of: media) else { return false }
+        return wait <= target
+    }
+
+    private mutating func endWait(of awaited: AwaitedReply, repliedAfter wait: TimeSpan?, at time: Instant) {
+        let isInTime = meetsTarget(wait, awaited.media)
         figures.count(awaited.media, awaited.skills, at: time) { counts in
-            if isReplied { counts.answer(after: wait, isInTime: isInTime) } else { counts.otherExits += 1 }
+            if let wait { counts.answer(after: wait, isInTime: isInTime) } else { counts.otherExits += 1 }
+        }
+    }
+
+    /// Undoes ``endWait(of:repliedAfter:at:)``.
+    private mutating func resumeWait(of awaited: AwaitedReply, repliedAfter wait: TimeSpan?, at time: Instant) {
+        let isInTime = meetsTarget(wait, awaited.media)
+        figures.count(awaited.media, awaited.skills, at: time) { counts in
+            guard let wait else { return counts.otherExits -= min(counts.otherExits, 1) }
+            counts.takeBackAnswer(after: wait, isInTime: isInTime)
         }
     }
 
@@ -78,11 +96,7 @@ extension QueueState {
     private mutating func uncountAnswer(_ queued: QueuedTicket, _ since: Instant) {
         guard queued.isCounted, !queued.awaitsReply else { return }
         let (wait, isInTime) = answer(queued, at: since)
-        count(queued, at: since) { counts in
-            counts.answered -= min(counts.answered, 1)
-            counts.answeredInTime -= isInTime ? min(counts.answeredInTime, 1) : 0
-            counts.waited = max(.zero, counts.waited - wait)
-        }
+        count(queued, at: since) { $0.takeBackAnswer(after: wait, isInTime: isInTime) }
     }
 
     private mutating func closed(_ queued: QueuedTicket, _ closing: QueueEvent.Closing, at time: Instant) {
@@ -114,5 +128,11 @@ extension ContactCounts {
         answeredInTime += isInTime ? 1 : 0
         waited = waited + wait
         longestWait = max(longestWait, wait)
+    }
+
+    fileprivate mutating func takeBackAnswer(after wait: TimeSpan, isInTime: Bool) {
+        answered -= min(answered, 1)
+        answeredInTime -= isInTime ? min(answeredInTime, 1) : 0
+        waited = max(.zero, waited - wait)
     }
 }

@@ -179,7 +179,8 @@ public struct QueueState: Entity, Equatable {
             guard case .conditionalGroups(let rules) = settings.routing.method else { return }
             let (settings, roster) = (settings, roster)
             change(ticket) { $0.ask(rules, holds: holds, settings, roster) }
-        case .handled, .coded, .counted, .skillsRemoved, .turnedAway, .replyAwaited, .replySettled: break
+        case .handled, .coded, .counted, .skillsRemoved, .turnedAway, .replyAwaited, .replySettled, .replyCorrected:
+            break
         case .estimated(let ticket, let wait): change(ticket) { $0.waitEstimate = wait }
         case .told(let ticket, let shares):
             guard let queued = tickets[ticket], let position = position(of: ticket) else { return }
@@ -252,13 +253,16 @@ public struct QueueState: Entity, Equatable {
         case .replySettled(let conversation, _):
             guard let awaited = awaitedReplies.removeValue(forKey: conversation) else { return }
             change(awaited.ticket) { $0.awaitsReply = false }
+        case .replyCorrected(let entry, let old, let new):
+            if old == nil || new == nil { awaitedReplies[entry.ticket.conversation] = new == nil ? entry : nil }
         default: break
         }
     }
 
     private mutating func awaitReplyIfAccepted(_ ticket: Ticket) {
         guard let queued = tickets[ticket], queued.awaitsReply, queued.isConnected else { return }
-        awaitedReplies[ticket.conversation] = AwaitedReply(queued)
+        awaitedReplies[ticket.conversation] = AwaitedReply(
+            ticket, media: queued.rankedMedia, skills: queued.routing.skills.map(\.skill), entered: queued.entered)
     }
 
     private mutating func follow(_ status: LineStatus, at time: Instant) {

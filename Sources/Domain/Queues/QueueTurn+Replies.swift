@@ -19,6 +19,17 @@ extension QueueTurn {
         guard let awaited = state.awaitedReplies[conversation] else { return }
         log(.replySettled(conversation, isReplied: isReplied))
         publish(isReplied ? "queue.replied" : "queue.notReplied", awaited.ticket)
+        guard isReplied else { return }
+        outgoing.append(.logged(ConversationCommand.replyCounted(awaited, at: context.now), to: conversation.key))
+    }
+
+    mutating func correctReply(to entry: AwaitedReply, from old: WaitEnd?, to new: WaitEnd?) {
+        // The conversation's next entry into this queue has ended the wait already.
+        guard old != nil || state.awaitedReplies[entry.ticket.conversation] == entry else { return }
+        log(.replyCorrected(entry, from: old, to: new))
+        var fields = [Notice.Pair("outcome", .text(WaitEnd.outcome(of: new)))]
+        if let wait = new?.wait { fields.append(.init("waitSeconds", .number(wait.seconds))) }
+        publish("queue.replyCorrected", entry.ticket, fields)
     }
 
     /// Ends the waits of the conversations that a shard has lost.

@@ -79,6 +79,7 @@ struct QueueTurn {
         case .handedOver(let ticket): countHandOver(ticket)
         case .awaitReply(let ticket): awaitReply(to: ticket)
         case .settleReply(let conversation, let isReplied): settleReply(in: conversation, isReplied: isReplied)
+        case .correctReply(let entry, let old, let new): correctReply(to: entry, from: old, to: new)
         case .turnedAway(let media, let line): log(.turnedAway(media, line: line))
         case .publishScores(let table): return publish(table)
         case .removeScores: removeScores()

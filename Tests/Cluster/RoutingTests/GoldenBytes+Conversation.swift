@@ -130,6 +130,8 @@ extension GoldenBytes {
           32010178
         conversation event replyAwaited
           33010573616c6573
+        conversation event firstRepliesSet
+          3600
         conversation event followUpSet
           2e0103616e6e0000ceeeb540060001008761f2b5400600000000
         conversation event followUpSet (2)
@@ -304,6 +306,8 @@ extension GoldenBytes {
           2f02010000ceeeb54006000201020001
         conversation command postIf
           31020e486f772064696420776520646f3f00010200000001
+        conversation command replyCounted
+          3402633101040000000000000000000000000000000000
         conversation reply done
           00
         conversation reply unknown

@@ -76,6 +76,8 @@ extension GoldenBytes {
           1b02633101
         queue event replySettled
           1c02633100
+        queue event replyCorrected
+          1d026331010400000000000000000000010000000000000000010100000000000000
         queue event held (2)
           030263310103616e6e0300000001000000000000000000ceeeb540060000070101030000ceeeb5400600110112020901
           80ecb80b0100a00f00000000000000093d00000000000468656c70010000000000000003030180e1eb17010362656e07
@@ -209,6 +211,8 @@ extension GoldenBytes {
           2902633101
         queue command settleReply
           2a02633101
+        queue command correctReply
+          2b026331010400000000000000000001000000000000000001010000000000000000
         queue reply done
           00
         queue reply accepted

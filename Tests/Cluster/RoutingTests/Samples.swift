@@ -278,7 +278,7 @@ enum Samples {
     }
     static let conversationCommands =
         releasedConversationCommands + channelCommands + linkCommands + protectionCommands + checkedCommands
-        + followUpCommands + redactionCommands + conditionalPosts
+        + followUpCommands + redactionCommands + conditionalPosts + countedReplies
     private static let releasedConversationCommands: [ConversationCommand] = [
         .follow(inThread, within: .seconds(9)),
         .connected(ticket, connection, attempts: []),
@@ -307,7 +307,7 @@ enum Samples {
     ]
     static let conversationEvents: [ConversationEvent] =
         releasedConversationEvents + channelEvents + [.shelved(sales), .subjectSet("s")] + linkEvents + privacyEvents
-        + choiceEvents + [.replyAwaited(by: QueueID("sales"))]
+        + choiceEvents + [.replyAwaited(by: QueueID("sales")), .firstRepliesSet([])]
         + followUpEvents + redactionEvents
     private static let releasedConversationEvents: [ConversationEvent] = [
         .reopened(inThread), .followed(inThread), .restored([4]), .added(ConversationID("c2")),

@@ -148,6 +148,7 @@ extension Reporting {
     static let replySchema = """
         ALTER TABLE report_legs ADD taken timestamptz, ADD unreplied boolean;
         ALTER TABLE report_interactions ADD unprompted boolean;
+        ALTER TABLE report_messages ADD forward boolean;
         ALTER TABLE report_queue_quarters ADD not_replied float8;
         ALTER TABLE report_skill_quarters ADD not_replied float8;
         """

@@ -190,6 +190,10 @@ extension ConversationEvent {
             writer.require(.v26)
             writer.write(51 as UInt8)
             writer.write(value0)
+        case .firstRepliesSet(let value0):
+            writer.require(.v26)
+            writer.write(54 as UInt8)
+            writer.write(value0)
         }
     }
 
@@ -258,6 +262,7 @@ extension ConversationEvent {
         case 49: self = .labelSet(try reader.readString())
         case 50: self = .agentsExcluded(try reader.readList(limit: NewConversation.allExcludedLimit))
         case 51: self = .replyAwaited(by: try reader.readOptional())
+        case 54: self = .firstRepliesSet(try reader.readList(limit: FirstReply.limit))
         case let tag: throw .unknownTag("conversation event", Int(tag))
         }
     }

@@ -123,6 +123,12 @@ extension QueueEvent {
             writer.write(28 as UInt8)
             value0.encode(into: &writer)
             writer.write(value1)
+        case .replyCorrected(let value0, let value1, let value2):
+            writer.require(.v26)
+            writer.write(29 as UInt8)
+            value0.encode(into: &writer)
+            writer.write(value1)
+            writer.write(value2)
         }
     }
 
@@ -170,6 +176,11 @@ extension QueueEvent {
         case 26: self = .scoresRemoved
         case 27: self = .replyAwaited(try reader.read())
         case 28: self = .replySettled(try reader.read(), isReplied: try reader.readFlag())
+        case 29:
+            self = .replyCorrected(
+                try reader.read(),
+                from: try reader.readOptional(),
+                to: try reader.readOptional())
         case let tag: throw .unknownTag("queue event", Int(tag))
         }
     }

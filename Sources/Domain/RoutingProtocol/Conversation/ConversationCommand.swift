@@ -11,6 +11,8 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     case tooLate(Ticket)  // wire: tag=3
     /// The queue will not serve the ticket, so the conversation must take this action.
     case leaveQueue(Ticket, OverflowAction)  // wire: tag=14
+    /// The queue has counted the entry as answered.
+    indirect case replyCounted(AwaitedReply, at: Instant)  // wire: tag=52 since=26
     // From the agent, logged: after-contact work ran out of time.
     case wrapUpTimedOut(Ticket, attempt: UInt32, code: String?)  // wire: tag=4
     /// From the agent, logged: its connection has been lost for too long.

@@ -24,6 +24,11 @@ extension ConversationCommand {
             writer.write(14 as UInt8)
             value0.encode(into: &writer)
             value1.encode(into: &writer)
+        case .replyCounted(let value0, let value1):
+            writer.require(.v26)
+            writer.write(52 as UInt8)
+            value0.encode(into: &writer)
+            writer.write(value1)
         case .wrapUpTimedOut(let value0, let value1, let value2):
             writer.write(4 as UInt8)
             value0.encode(into: &writer)
@@ -212,6 +217,7 @@ extension ConversationCommand {
                 attempts: try reader.readList(limit: 1_000))
         case 3: self = .tooLate(try reader.read())
         case 14: self = .leaveQueue(try reader.read(), try reader.read())
+        case 52: self = .replyCounted(try reader.read(), at: try reader.readInstant())
         case 4:
             self = .wrapUpTimedOut(
                 try reader.read(),

@@ -40,6 +40,12 @@ extension QueueCommand {
             writer.write(42 as UInt8)
             value0.encode(into: &writer)
             writer.write(value1)
+        case .correctReply(let value0, let value1, let value2):
+            writer.require(.v26)
+            writer.write(43 as UInt8)
+            value0.encode(into: &writer)
+            writer.write(value1)
+            writer.write(value2)
         case .ringing(let value0, let value1, let value2):
             writer.write(3 as UInt8)
             value0.encode(into: &writer)
@@ -190,6 +196,11 @@ extension QueueCommand {
         case 32: self = .handedOver(try reader.read())
         case 41: self = .awaitReply(try reader.read())
         case 42: self = .settleReply(try reader.read(), isReplied: try reader.readFlag())
+        case 43:
+            self = .correctReply(
+                try reader.read(),
+                from: try reader.readOptional(),
+                to: try reader.readOptional())
         case 3: self = .ringing(try reader.read(), attempt: try reader.read(UInt32.self), try reader.read())
         case 4: self = .refused(try reader.read(), attempt: try reader.read(UInt32.self), try reader.read())
         case 5:

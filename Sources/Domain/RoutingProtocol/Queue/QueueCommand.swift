@@ -18,6 +18,8 @@ public enum QueueCommand: EntityCommand, Equatable {  // wire: since=23
     case awaitReply(Ticket)  // wire: tag=41 since=26
     /// An agent has replied to the customer, or the conversation has ended or entered a queue again without a reply.
     case settleReply(ConversationID, isReplied: Bool)  // wire: tag=42 since=26
+    /// A failed reply has changed the outcome of an entry. Nil means that its customer waits.
+    indirect case correctReply(AwaitedReply, from: WaitEnd?, to: WaitEnd?)  // wire: tag=43 since=26
     // From the agent, logged.
     case ringing(Ticket, attempt: UInt32, AgentID)  // wire: tag=3
     case refused(Ticket, attempt: UInt32, AgentSnapshot)  // wire: tag=4

@@ -5,7 +5,7 @@ internal import Primitives
 struct AnswerTally {
     /// The tickets that are no new entry, and whether an agent has accepted each.
     private var passedOn: [String: Bool] = [:]
-    private var leftWithoutReply = 0
+    private var leftWithoutReply: Set<String> = []
     private var directHandOvers = 0
 
     init(of cluster: SimulatedCluster) throws(WireError) {
@@ -16,7 +16,7 @@ struct AnswerTally {
         }
     }
 
-    var ofAgentsOnly: UInt64 { UInt64(passedOn.values.count { $0 } + leftWithoutReply + directHandOvers) }
+    var ofAgentsOnly: UInt64 { UInt64(passedOn.values.count { $0 } + leftWithoutReply.count + directHandOvers) }
 
     private mutating func add(_ notice: Notice) {
         func field(_ name: String) -> Notice.Field? { notice.fields.first { $0.name == name }?.value }
@@ -28,7 +28,9 @@ struct AnswerTally {
         case "queue.waiting": passedOn[ticket] = field("role") == .text("transfer") ? false : nil
         case "queue.connected": passedOn[ticket]? = true
         case "queue.returned", "queue.scheduled": passedOn[ticket]? = false
-        case "queue.notReplied": leftWithoutReply += 1
+        case "queue.notReplied": leftWithoutReply.insert(ticket)
+        case "queue.replyCorrected" where field("outcome") == .text("replied"): leftWithoutReply.remove(ticket)
+        case "queue.replyCorrected": leftWithoutReply.insert(ticket)
         case "queue.handedOver": directHandOvers += field("direct") == .flag(true) ? 1 : 0
         default: break
         }

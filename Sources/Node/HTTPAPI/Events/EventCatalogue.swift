@@ -61,6 +61,10 @@ enum EventCatalogue {
         ("queue.replyAwaited", "conversation ticket?", "The accepted interaction is not answered before a reply."),
         ("queue.replied", "conversation ticket?", "An agent sent the first reply, which answers the interaction."),
         ("queue.notReplied", "conversation ticket?", "The accepted interaction ended or moved on without a reply."),
+        (
+            "queue.replyCorrected", "conversation ticket? outcome waitSeconds?",
+            "After a failed reply, the interaction counts as `waiting`, `notReplied` or `replied` instead."
+        ),
         ("queue.handedOver", "conversation ticket? agent direct?", "A consulted or invited agent became the owner."),
         ("queue.flowedOut", "conversation ticket?", "The interaction overflowed."),
         ("queue.closed", "conversation ticket? outcome?", "The interaction left the queue, served or not."),
@@ -120,6 +124,7 @@ enum EventCatalogue {
             "conversation.deliveryChanged", "firstNumber number state",
             "Delivery states changed in this range of messages."
         ),
+        ("conversation.replyCorrected", "ticket outcome", "Like `queue.replyCorrected`."),
         ("conversation.redacted", "number? file? only? record?", "A message, a file or a record was redacted."),
         ("conversation.messageAsked", "queue", "The customer is to be asked to leave a message."),
         ("conversation.interactionAdded", "interaction agent", "A second medium was added."),
@@ -179,6 +184,7 @@ enum EventCatalogue {
         case "onQueue", "degraded", "subscribed", "external", "busy", "paused", "terminal", "unverified": .flag
         case "direct", "forward": .flag
         case "ownerWaitSeconds", "keptAgeSeconds", "routingAgeOffset", "opensInSeconds", "closesInSeconds": .anyNumber
+        case "waitSeconds": .anyNumber
         case "preferredTerms", "excludedAgents": .list(.anyText)
         case "priority": .priority
         case "scoreVersion": .count

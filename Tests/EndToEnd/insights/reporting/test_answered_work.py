@@ -1,10 +1,13 @@
 """What counts as offered and answered, in the live statistics and in reports alike."""
 
+from datetime import datetime
+
 import pytest
 
 from support.api import pointers
 from support.follow_ups import later
-from support.mail_replies import ZOE, orders_mailbox, serve
+from support.journeys import recorded
+from support.mail_replies import ZOE, decide, held, orders_mailbox, serve
 from support.notifications import Notification, signing_mailbox
 from support.report_api import figures, report, wait_for_totals
 from support.report_work import arrive, finish, working_agent
@@ -55,6 +58,56 @@ def test_a_mail_is_answered_by_its_first_reply_also_after_a_snooze(centre, mailb
 
     expect_figures(sue, offered=1, answered=1, leftQueue=1, handled=2, serviceLevel=1)
     wait_for_totals(sue, "queues", notReplied=0)
+
+
+def test_a_rejected_mail_answers_nothing_and_its_correction_does(centre, mailbox, sue):
+    agent = serve(mailbox, review=[{}])
+    reviewer = centre.user("Rita Moss", ["supervisor"])
+    agent.reply("No idea.")
+    agent.end()
+    expect_figures(sue, offered=1, answered=1, leftQueue=1)
+
+    assert decide(reviewer, held(reviewer), False, comment="Look it up first.").is_success
+
+    assert agent.accept() == agent.conversation
+    expect_figures(sue, offered=1, answered=0, leftQueue=0)
+    wait_for_totals(sue, "agents", messagesSent=1, responses=0)
+    agent.reply("It arrives on Friday.")
+    assert decide(reviewer, held(reviewer), True).is_success
+    agent.end()
+    expect_figures(sue, offered=1, answered=1, leftQueue=1, serviceLevel=1)
+    wait_for_totals(sue, "queues", notReplied=0)
+    wait_for_totals(sue, "agents", messagesSent=2, responses=1)
+
+
+def test_a_failed_reply_gives_way_to_the_next_and_a_late_receipt_restores_it(centre, sue):
+    queue = centre.queue()
+    ann = working_agent(centre, "Ann", queue)
+    messages = f"/conversations/{(chat := arrive(centre, queue))}/messages"
+    centre.integration.post(messages, {"text": "Hello"})
+    centre.accept(ann)
+    for body in ({"text": "Hi"}, {"text": "Can you check?", "forward": True}, {"text": "Are you there?"}):
+        ann.api.post(messages, body)
+    times = [datetime.fromisoformat(each["time"]) for each in ann.api.get(messages)["items"]]
+
+    def report_delivery(number, state, response):
+        centre.integration.post(f"{messages}/{number}/delivery", {"state": state})
+        seconds = (times[response - 1] - times[0]).total_seconds() if response else 0
+        wait_for_totals(sue, "agents", responses=bool(response), responseSeconds=pytest.approx(seconds, abs=0.002))
+
+    report_delivery(2, "failed", response=4)
+    expect_figures(sue, answered=1, leftQueue=1)
+    report_delivery(4, "failed", response=None)
+    expect_figures(sue, answered=0, leftQueue=0)
+    finish(centre, ann, chat)
+    expect_figures(sue, answered=0, leftQueue=1, serviceLevel=0)
+    wait_for_totals(sue, "queues", notReplied=1)
+    assert recorded(centre, "acdEndEvent", 1, "outcome") == [("notReplied",)]
+
+    report_delivery(2, "delivered", response=2)
+    expect_figures(sue, answered=1, leftQueue=1)
+    wait_for_totals(sue, "queues", notReplied=0)
+    until_equal(lambda: recorded(centre, "acdEndEvent", 1, "outcome"), [("answered",)])
 
 
 def test_a_chat_that_is_passed_to_a_colleague_enters_its_queue_once(centre, sue):

@@ -6,7 +6,10 @@ import JourneyEvents
 struct ConversationProgress: Codable, Sendable {
     enum Change: String, CaseIterable {
         case identified, leased, leaseReleased, waiting, dialing, connected, transferred, wrappedUp, ended, reopened
-        case unlinked, snoozed, callbackAgreed, notReached, consulting, messagePosted
+        case unlinked, snoozed, callbackAgreed, notReached, consulting, messagePosted, replyCorrected
+
+        /// Whether its events only change the outcome of earlier ones.
+        var isCorrection: Bool { self == .messagePosted || self == .replyCorrected }
     }
 
     /// A flow, a wait in a queue, or an agent's part.
@@ -19,6 +22,8 @@ struct ConversationProgress: Codable, Sendable {
 
     /// The most segments whose queue and agent are retained for their wrap-up codes.
     private static let segmentLimit = 20
+    /// The most entries whose outcome a failed reply can still change, as in the cluster.
+    private static let repliedLimit = 4
     private static let writtenMedia: Set<String?> = ["chat", "message", "email", "social"]
 
     let id: String
@@ -36,6 +41,10 @@ struct ConversationProgress: Codable, Sendable {
     var hasMessages: Bool?
     /// The ends of the waits for written work that an agent has accepted since the last reply.
     var unreplied: [AnalysisEvent]?
+    /// The ticket of the first of those waits.
+    var ticket: Int?
+    /// The ends of the waits that replies have answered, by that ticket.
+    var replied: [Int: [AnalysisEvent]]?
 
     /// Whether a message can change anything.
     var awaitsMessage: Bool { hasMessages != true || unreplied != nil }
@@ -54,6 +63,7 @@ struct ConversationProgress: Codable, Sendable {
             return opening + [begin(.flowStartEvent, until: .flowEndEvent, place, lease: lease, at: time)]
         case .leaseReleased: return finish(data["outcome"]?.text, at: time)
         case .waiting:
+            if unreplied == nil { ticket = data["ticket"]?.integer.map { Int($0) } }
             return opening + finish("requeued", at: time) + [
                 begin(.acdStartEvent, until: .acdEndEvent, place, at: time)
             ]
@@ -66,6 +76,9 @@ struct ConversationProgress: Codable, Sendable {
             let end = stage?.end == .acdEndEvent ? accept(data, at: time) : finish("transferred", at: time)
             return end + [begin(.userStartEvent, until: .userEndEvent, place, at: time)]
         case .messagePosted: return notePosted(data)
+        case .replyCorrected:
+            let waits = data["ticket"]?.integer.flatMap { replied?[Int($0)] }
+            return Self.corrected(waits ?? [], isAnswered: data["outcome"] == "replied")
         case .consulting: return [event(.consultEvent, place, at: time)]
         case .transferred: return transfer(data, at: time)
         case .snoozed: return finish("snoozed", at: time)
@@ -118,9 +131,19 @@ struct ConversationProgress: Codable, Sendable {
         let isReply = data["agent"] != nil && data["forward"]?.flag != true
         guard isReply || hasMessages != true else { return [] }
         hasMessages = true
-        var events = unreplied ?? []
-        for index in events.indices { events[index].properties["outcome"] = isReply ? "answered" : "notReplied" }
-        if isReply { unreplied = nil }
+        let events = Self.corrected(unreplied ?? [], isAnswered: isReply)
+        guard isReply else { return events }
+        unreplied = nil
+        if let ticket, !events.isEmpty {
+            let earlier = (replied ?? [:]).sorted { $0.key < $1.key }.suffix(Self.repliedLimit - 1)
+            replied = Dictionary(earlier.map { ($0.key, $0.value) } + [(ticket, events)]) { $1 }
+        }
+        return events
+    }
+
+    private static func corrected(_ waits: [AnalysisEvent], isAnswered: Bool) -> [AnalysisEvent] {
+        var events = waits
+        for index in events.indices { events[index].properties["outcome"] = isAnswered ? "answered" : "notReplied" }
         return events
     }
 

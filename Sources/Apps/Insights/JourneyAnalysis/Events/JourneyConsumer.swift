@@ -66,7 +66,7 @@ struct JourneyConsumer: FeedConsumer {
             guard change != .messagePosted || progress.awaitsMessage else { continue }
             progress.division = event.division ?? ""
             let caused = progress.apply(change, event.payload, at: event.time)
-            if change == .messagePosted { corrections += caused } else { events += caused }
+            if change.isCorrection { corrections += caused } else { events += caused }
             changed[id] = progress
         }
         if !changed.isEmpty || !primaries.isEmpty {

@@ -1,4 +1,4 @@
-/// The metrics of single messages. Each message counts when it is posted, even if it fails later.
+/// The metrics of single messages. Each message counts when it is posted, but one that fails is no response.
 extension Metric {
     static let ofMessages: [Metric] = [messagesReceived] + ofReplies + [automaticMessages, messagesFailed]
     static let ofReplies: [Metric] = [

@@ -61,11 +61,11 @@ struct FactConsumer: FeedConsumer {
             if facts.messages.contains(where: \.unmeasured) { hasResponses = true }
         }
         try await customers.eraseAgain(in: transaction)
+        if try await writer.changeDeliveries(deliveries) { hasResponses = true }
         if hasResponses {
             try await services.jobs.schedule(
                 OpenResponseJob.name, key: "all", at: services.now + OpenResponseJob.delay, in: transaction)
         }
-        try await writer.changeDeliveries(deliveries)
         try await writer.start(periods, moves: moves)
     }
 

@@ -66,29 +66,6 @@ struct FactWriter {
         try await ContactWriter(facts: self, customers: customers).update(stored.json("contacts"), from: changed)
     }
 
-    /// Applies `deliveryChanged` events, in order. A late receipt can take a failure back.
-    func changeDeliveries(_ events: [FactEvent]) async throws {
-        guard !events.isEmpty else { return }
-        let numbers = events.map { String($0.integer("number")) }
-        let states = events.map { $0["state"] ?? "" }
-        let times = events.map { TandemJSON.text(of: $0.time) }
-        let rows = try await transaction.query(
-            """
-            UPDATE report_messages SET failed = is_failed FROM (
-                SELECT DISTINCT ON (id, posted) id, posted, time, state = 'failed' AS is_failed
-                FROM unnest(\(events.map(\.subject))::text[], \(numbers)::integer[], \(states)::text[],
-                    \(times)::timestamptz[])
-                    WITH ORDINALITY AS change (id, posted, state, time, position)
-                ORDER BY id, posted, position DESC) AS latest
-            WHERE conversation = id AND number = posted AND failed <> is_failed AND interaction = (
-                SELECT max(interaction) FROM report_messages WHERE conversation = id AND number = posted
-                    AND began <= time)
-            RETURNING began
-            """)
-        let quarters = try rows.map { try $0.get("began", as: Date.self).quarter }
-        try await FactSource.messages.invalidate(Set(quarters), now: now, in: transaction)
-    }
-
     /// - Parameter periods: in order for each agent.
     func start(_ periods: [StatusPeriod], moves: [DivisionMove] = []) async throws {
         let agents = Set(periods.map(\.agent) + moves.map(\.agent))

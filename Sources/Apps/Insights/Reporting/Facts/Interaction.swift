@@ -58,14 +58,15 @@ struct Interaction: Fact {
             unanswered = unanswered ?? updated
             unprompted = nil
         }
-        if sender == "agent", event.data["forward"]?.flag != true, let since = unanswered {
+        let forward = event.data["forward"]?.flag
+        if sender == "agent", forward != true, let since = unanswered {
             response = updated.milliseconds(since: since)
             unanswered = nil
         }
         return MessageFact(
             conversation: conversation, interaction: number, number: posted, began: updated, updated: updated,
             division: division, queue: queue, media: media, channel: channel, sender: sender,
-            agent: event["agent"] ?? "", response: response, unmeasured: response != nil)
+            agent: event["agent"] ?? "", response: response, unmeasured: response != nil, forward: forward)
     }
 
     mutating func apply(_ event: FactEvent) {

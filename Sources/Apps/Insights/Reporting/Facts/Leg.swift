@@ -75,7 +75,8 @@ struct Leg: Fact {
 
     /// Applies an event of the entry's queue. Returns the row of an offer that has failed.
     mutating func apply(_ event: FactEvent) -> Leg? {
-        let mayFollowEnd = ["handled", "outboundHandled", "replied", "notReplied"].contains(event.name)
+        let mayFollowEnd = ["handled", "outboundHandled", "replied", "notReplied", "replyCorrected"].contains(
+            event.name)
         guard event.time >= updated, ended == nil || mayFollowEnd else { return nil }
         updated = event.time
         switch event.name {
@@ -99,12 +100,11 @@ struct Leg: Fact {
         case "scheduled": return withdraw(as: "withdrawn")
         case "replyAwaited":
             taken = answered
-            unreplied = true
-            exited = nil
-            wait = nil
+            awaitReply()
         case "replied", "notReplied":
             if event.name == "replied" { unreplied = nil }
             endWait(at: updated, as: "answered")
+        case "replyCorrected": correctReply(event)
         case "handedOver": takeOver(isEntry: event.data["direct"]?.flag != true)
         case "flowedOut": overflowed = updated
         case "closed":
@@ -135,6 +135,20 @@ struct Leg: Fact {
         self.outcome = outcome
         wait = time.milliseconds(since: requeued ?? began)
         if offered != nil { exited = time }
+    }
+
+    private mutating func awaitReply() {
+        unreplied = true
+        exited = nil
+        wait = nil
+    }
+
+    private mutating func correctReply(_ event: FactEvent) {
+        awaitReply()
+        if event["outcome"] != "waiting" { endWait(at: updated, as: "answered") }
+        guard event["outcome"] == "replied" else { return }
+        unreplied = nil
+        wait = event.milliseconds("waitSeconds")
     }
 
     private mutating func takeOver(isEntry: Bool) {

@@ -23,6 +23,8 @@ struct MessageFact: Fact {
     let response: Double?
     /// Whether ``OpenResponseJob`` has yet to set the column `open_response`.
     let unmeasured: Bool
+    /// True for a message to a third party, which is no response.
+    let forward: Bool?
     var failed = false
 
     var quarters: [Int] { [began.quarter] }

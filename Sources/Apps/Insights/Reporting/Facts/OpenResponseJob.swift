@@ -106,6 +106,7 @@ struct OpenResponseJob: Sendable {
         return total
     }
 
+    /// Leaves out the responses that a failed delivery has changed in the meantime.
     private func save(_ responses: [Response], writtenAt time: Date) async throws {
         try await services.database.transaction { transaction in
             try await transaction.lock(Self.name)
@@ -113,9 +114,11 @@ struct OpenResponseJob: Sendable {
                 """
                 UPDATE report_messages message SET unmeasured = false, open_response = measured.open
                 FROM json_to_recordset(\(try responses.jsonText()))
-                    AS measured (conversation text COLLATE "C", interaction integer, number integer, open float8)
+                    AS measured (
+                        conversation text COLLATE "C", interaction integer, number integer, response float8,
+                        open float8)
                 WHERE message.conversation = measured.conversation AND message.number = measured.number
-                    AND message.interaction = measured.interaction
+                    AND message.interaction = measured.interaction AND message.response = measured.response
                 """)
             let quarters = Set(responses.map(\.began.quarter))
             try await FactSource.messages.invalidate(quarters, now: time, in: transaction)
