@@ -4,18 +4,13 @@ package struct DatabaseSnapshot: Sendable {
     /// Its open transaction retains the snapshot, and ends when the connection is released.
     private let connection: Connection
 
-    package init(of database: Database) async throws {
+    /// - Parameter tables: those that will be read. The schema can have others, which the role may not lock.
+    package init(of tables: [String], in database: Database) async throws {
         connection = Connection(to: database.primary, role: .dedicated)
         name = try await connection.perform(opening: true) {
             try $0.execute("BEGIN ISOLATION LEVEL REPEATABLE READ")
             // Readers page by physical position, so migrations and VACUUM FULL must not rewrite a table meanwhile.
-            try $0.execute(
-                """
-                DO $$ BEGIN
-                    EXECUTE (SELECT format('LOCK %s IN ACCESS SHARE MODE', string_agg(quote_ident(tablename), ','))
-                        FROM pg_tables WHERE schemaname = current_schema());
-                END $$
-                """)
+            try $0.execute("LOCK \(tables.joined(separator: ", ")) IN ACCESS SHARE MODE")
             return try $0.query("SELECT pg_export_snapshot() AS name")[0].get("name")
         }
     }

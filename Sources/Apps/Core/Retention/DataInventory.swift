@@ -73,7 +73,7 @@ struct DataInventory: Sendable {
             SELECT relname, pg_total_relation_size(oid) AS bytes, pg_relation_size(oid) AS heap,
                 reltuples::bigint AS estimate
             FROM pg_class WHERE relkind = 'r' AND relnamespace = quote_ident(current_schema())::regnamespace
-                AND relname = ANY(\(services.storedData.flatMap(\.tables).map(\.name)))
+                AND relname = ANY(\(services.tables))
             """)
         var sizes: [String: Size] = [:]
         for table in tables {

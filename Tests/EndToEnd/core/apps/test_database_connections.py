@@ -7,6 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from support.api import Api
+from support.backups import restore, run_backup
 from support.centre import Centre
 from support.feed import wait_for_consumers
 from support.health import Health
@@ -148,6 +149,25 @@ def test_rows_can_be_deleted_from_tables_that_are_published(stack, postgres):
         tables = postgres.execute(connect, "SELECT tablename FROM pg_publication_tables").split()
         assert "journey_events" in tables
         postgres.execute(connect, *(f"DELETE FROM {table} WHERE false" for table in tables))
+
+
+@pytest.mark.parametrize("rights", ["none", "all"])
+def test_backups_and_restores_leave_an_operators_table_alone(stack, postgres, tmp_path, rights):
+    role = f"beside_{rights}"
+    connect, url = rf"\connect {role}", ordinary_role(postgres, role)
+    table = "CREATE TABLE payroll (id serial PRIMARY KEY, name text); INSERT INTO payroll (name) VALUES ('Salaried')"
+    postgres.execute(connect, table, *[f"GRANT ALL ON payroll, payroll_id_seq TO {role}"] * (rights == "all"))
+    with instance(stack, url) as apps:
+        api = Api(apps.url, stack.token("admin"))
+        api.put("/do-not-contact-lists/one", {"name": "Saved"})
+
+        run_backup(stack, tmp_path, "create", "backup", "--keys", "keys", server=apps.url)
+        api.put("/do-not-contact-lists/one", {"name": "Changed"})
+        restore(stack, tmp_path, "--applications-only", "--replace-applications", server=apps.url)
+
+        assert api.get("/do-not-contact-lists/one")["name"] == "Saved"
+    assert "Salaried" not in (tmp_path / "backup.applications").read_text()
+    assert postgres.execute(connect, "SELECT name, nextval('payroll_id_seq') FROM payroll") == "Salaried|2"
 
 
 def test_a_database_that_is_not_named_as_local_needs_tls_unless_its_url_says_otherwise(stack, postgres):

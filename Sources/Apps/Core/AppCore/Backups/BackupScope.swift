@@ -41,19 +41,22 @@ struct BackupScope: Sendable {
     private static let housekeepingTables = ["feed_positions", "feed_deferred", "jobs", "revocations"]
 
     let migrations: [Migrations]
-    private let transientTables: [String]
+    /// The tables whose rows are backed up. An operator's own tables in the same schema are not among them.
+    private let savedTables: Set<String>
     private let automaticTables: [String]
     let fileTables: [String]
 
     init(_ features: [any Feature.Type], _ migrations: [Migrations]) {
         self.migrations = migrations
-        transientTables = [RequestLog.table] + features.flatMap { $0.transientTables + $0.progressTables }
+        let transient = [RequestLog.table] + features.flatMap { $0.transientTables + $0.progressTables }
+        savedTables = Set(DataKind.all(of: features).flatMap(\.tables).map(\.name))
+            .subtracting(Self.ownTables + transient)
         automaticTables = Self.housekeepingTables + features.flatMap { $0.automaticTables }
         fileTables = features.flatMap { $0.fileTables }
     }
 
     func tables(in transaction: Transaction) async throws -> [String] {
-        try await transaction.tables().filter { !Self.ownTables.contains($0) && !transientTables.contains($0) }
+        try await transaction.tables().filter(savedTables.contains)
     }
 
     /// Returns the tables whose data a restore would replace.

@@ -76,7 +76,7 @@ final class Backups: Sendable {
             throw Problem.conflict("\(Self.openLimit) backups are in progress. Try again when one has ended.")
         }
         let id = Signer.randomID()
-        let snapshot = try await DatabaseSnapshot(of: services.database)
+        let snapshot = try await DatabaseSnapshot(of: services.tables, in: services.database)
         try await services.database.query("INSERT INTO backups VALUES (\(id), \(snapshot.name), \(services.now))")
         snapshots.withLock { $0[id] = snapshot }
         logger.notice("a backup begins", metadata: ["backup": "\(id)", "by": "\(user.id)"])

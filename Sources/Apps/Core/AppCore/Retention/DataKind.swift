@@ -67,9 +67,9 @@ package struct DataKind: Sendable {
         return kind
     }
 
-    /// Joins the declarations that have the same id.
-    static func merged(_ declared: [DataKind]) -> [DataKind] {
-        declared.reduce(into: []) { kinds, part in
+    /// Returns the core's and the features' kinds, and joins the declarations that have the same id.
+    static func all(of features: [any Feature.Type]) -> [DataKind] {
+        (core + features.flatMap { $0.storedData }).reduce(into: []) { kinds, part in
             guard let index = kinds.firstIndex(where: { $0.id == part.id }) else { return kinds.append(part) }
             kinds[index].tables += part.tables
             kinds[index].rules += part.rules

@@ -138,7 +138,9 @@ package struct DatabaseRollbacks: Sendable {
         try await transaction.query(
             """
             SELECT setval(oid, nextval(oid) + \(skipped)) FROM pg_class
-            WHERE relkind = 'S' AND relnamespace = quote_ident(current_schema())::regnamespace
+            WHERE relkind = 'S' AND oid IN (
+                SELECT objid FROM pg_depend WHERE classid = 'pg_class'::regclass AND refclassid = classid
+                    AND refobjid IN (SELECT to_regclass(name) FROM unnest(\(services.tables)::text[]) name))
             """)
         for table in services.features.flatMap({ $0.progressTables }) {
             try await transaction.query("DELETE FROM \(identifier: table)")

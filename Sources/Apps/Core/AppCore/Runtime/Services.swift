@@ -100,7 +100,10 @@ package final class Services: Sendable {
     var personalData: [any PersonalData] { features.compactMap { $0.personalData(self) } }
 
     /// The kinds of data of all features, including those that this instance does not run.
-    package var storedData: [DataKind] { DataKind.merged(DataKind.core + features.flatMap { $0.storedData }) }
+    package var storedData: [DataKind] { DataKind.all(of: features) }
+
+    /// The names of Tandem's tables. Its schema can have others.
+    package var tables: [String] { storedData.flatMap(\.tables).map(\.name) }
 
     package func didDeleteUser(_ id: String, in transaction: Transaction) async throws {
         for feature in features { try await feature.didDeleteUser(id, self, in: transaction) }
