@@ -80,6 +80,8 @@ package enum ConversationSearch: ConversationTextObserver {
         CREATE INDEX CONCURRENTLY IF NOT EXISTS search_conversations_headless ON search_conversations (conversation)
         WHERE \(EntryHeader.isMissing)
         """,
+        // An earlier release's size limit deleted messages without an event, so every entry is read again.
+        "DELETE FROM search_scan",
     ]
 
     package static func declare(in declarations: inout Registry.Declarations) {

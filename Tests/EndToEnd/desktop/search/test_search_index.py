@@ -11,6 +11,8 @@ from support.waiting import until, until_equal
 
 stack = own_stack(test_clock=True)
 
+RELEASED_MIGRATIONS = 4
+
 
 def test_a_rebuilt_index_has_old_open_and_snoozed_conversations_in_the_order_of_their_activity(stack, centre, quality):
     old = []
@@ -36,6 +38,31 @@ def test_a_search_says_that_the_index_is_incomplete(stack):
         sql(stack, "DELETE FROM search_scan")
         assert not stack.admin.get("/conversation-search")["isIndexComplete"]
     until(lambda: stack.admin.get("/conversation-search")["isIndexComplete"], "the scan to finish")
+
+
+def test_messages_that_an_earlier_release_dropped_leave_the_index_by_an_erasure_or_the_upgrade(stack, centre):
+    chat = {"mediaType": "chat", "queue": centre.queue()}
+    whole, erased, other = ids = [centre.integration.post("/conversations", chat)["id"] for _ in range(3)]
+    centre.integration.post(f"/conversations/{whole}/messages", {"text": "The bassoon", "from": "customer"})
+    customer = centre.customer("Erased")
+    centre.admin.put(f"/conversations/{erased}/customer", {"customer": customer})
+    for id in ids:
+        centre.admin.post(f"/conversations/{id}/end")
+    until_equal(lambda: set(found(centre.admin, state="ended")), set(ids))
+    # The entries now have a message that the cluster lacks, as `journeyMiB` left them.
+    sql(
+        stack,
+        f"""UPDATE search_conversations entry SET passages = copy.passages, words = copy.words, terms = copy.terms
+        FROM search_conversations copy
+        WHERE copy.conversation = '{whole}' AND entry.conversation IN ('{erased}', '{other}')""",
+    )
+    assert set(found(centre.admin, "bassoon")) == set(ids)
+
+    centre.admin.delete(f"/customers/{customer}")
+    until_equal(lambda: set(found(centre.admin, "bassoon")), {whole, other})
+    with stack.without("apps"):
+        sql(stack, f"UPDATE migrations SET version = {RELEASED_MIGRATIONS} WHERE feature = 'conversationSearch'")
+    wait_for_found(centre.admin, "bassoon", [whole])
 
 
 def test_only_the_newest_part_of_a_very_long_conversation_is_searched_and_the_result_says_so(centre, quality):
