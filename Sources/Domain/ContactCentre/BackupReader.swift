@@ -4,7 +4,7 @@ internal import Primitives
 public import Routing
 
 /// Exports a cluster's long-lived data page by page, while the cluster keeps running: the configuration, customers with
-/// their journeys, and conversations with their messages.
+/// their journeys, conversations with their messages, and the audit.
 ///
 /// Each entity is exported as it was when its page was read. Queues' tickets and agents' slots are not exported: an
 /// open conversation is queued again when it is restored.
@@ -16,10 +16,11 @@ public struct BackupReader: Sendable {
     /// The number of archive entries in one read.
     private static let eventsPerPage = 200
     /// A page ends once it exceeds this size.
-    private static let bytesPerPage = 1 << 20
+    static let bytesPerPage = 1 << 20
     /// The approximate size of the records into which a journey or transcript is split.
     private static let recordBytes = 128 << 10
 
+    typealias Page = (records: [BackupRecord], next: BackupPlace?)
     /// Records of one entity, and the position of its remaining archive entries.
     private typealias Part = (records: [BackupRecord], rest: BackupPlace.Rest?)
 
@@ -40,7 +41,7 @@ public struct BackupReader: Sendable {
     /// Returns the records after a position, and the position of the next page, which is nil after the last page.
     /// - Throws: ``CallError`` if a shard does not reply.
     public func page(after place: BackupPlace) async throws -> (records: [BackupRecord], next: BackupPlace?) {
-        if let rest = place.rest, place.part != .documents {
+        if let rest = place.rest, place.part != .documents, place.part != .audit {
             let part =
                 if place.part == .customers {
                     try await journey(of: CustomerID(place.after), before: rest)
@@ -58,7 +59,11 @@ public struct BackupReader: Sendable {
                 return ([BackupRecord(.ruleData, id: key, content: data.encoded)], nil)
             }
         case .customers:
-            return try await entities(.customer, place, then: nil) { key in try await customer(CustomerID(key)) }
+            let next = node.format >= .v26 ? BackupPlace(.audit) : nil
+            return try await entities(.customer, place, then: next) { key in try await customer(CustomerID(key)) }
+        case .audit:
+            guard node.format >= .v26 else { throw CallError.notExecuted(.overloaded) }
+            return try await audit(after: place, node)
         case .conversations:
             // Export conversations before customers. The backup then has each conversation's customer, with the journey
             // events of that conversation.
@@ -109,7 +114,7 @@ public struct BackupReader: Sendable {
         }
     }
 
-    private func documents(after place: BackupPlace) async throws -> (records: [BackupRecord], next: BackupPlace?) {
+    private func documents(after place: BackupPlace) async throws -> Page {
         let since = UInt64(place.after) ?? 0
         let (changes, version, _) = try await system.centre.changes(since: since)
         guard !changes.isEmpty else { return ([], BackupPlace(node.format >= .v24 ? .ruleData : .conversations)) }
@@ -124,7 +129,7 @@ public struct BackupReader: Sendable {
     private func entities(
         _ kind: EntityKind, _ place: BackupPlace, then next: BackupPlace?,
         read: @escaping @Sendable (String) async throws -> Part
-    ) async throws -> (records: [BackupRecord], next: BackupPlace?) {
+    ) async throws -> Page {
         // A listing without a query scans the shard for each page.
         let query = kind == .workItem ? IndexQuery(.workItem) : IndexQuery()
         let keys = try await node.keys(of: kind, matching: query, after: place.after, limit: Self.entitiesPerPage)
@@ -188,33 +193,37 @@ public struct BackupReader: Sendable {
             } else {
                 try await node.archived(Self.eventsPerPage, of: entity, before: place)
             }
-        var parts: [[Archived]] = []
-        var size = Int.max / 2
-        for entry in entries.reversed() {
-            // Skip the messages of a deleted conversation that had the same id: a restore would refuse the record.
-            // After the first page, a redaction may have replaced the key that the exported state has.
-            if let transcript, transcript.message(in: entry.content, by: node.world.sealer) == nil,
-                !transcript.hasOldCopies || rest.number == .max
-            {
-                continue
-            }
-            size += entry.content.count
-            if size > Self.recordBytes {
-                parts = parts + [[]]
-                size = entry.content.count
-            }
-            parts[parts.count - 1].append(Archived(at: Instant(microseconds: entry.place.time), entry.content))
+        // Skip the messages of a deleted conversation that had the same id: a restore would refuse the record.
+        // After the first page, a redaction may have replaced the key that the exported state has.
+        let own = entries.filter { entry in
+            guard let transcript, !transcript.hasOldCopies || rest.number == .max else { return true }
+            return transcript.message(in: entry.content, by: node.world.sealer) != nil
         }
-        let records = parts.map { items in
-            var writer = ByteWriter()
-            writer.write(items)
-            return record(kind, of: entity.key, writer.bytes, owner)
-        }
+        let records = Self.batches(of: own.reversed()).map { record(kind, of: entity.key, $0, owner) }
         // The node returns fewer entries than requested if they are large.
         let isWhole =
-            entries.count < Self.eventsPerPage && parts.count < 2
+            entries.count < Self.eventsPerPage && records.count < 2
             && (transcript?.hasOldCopies != true || entries.isEmpty)
         return (records, isWhole ? nil : entries.last.map { .init(time: $0.place.time, number: $0.place.number) })
+    }
+
+    /// Splits entries into the contents of records, each of which one command can restore.
+    static func batches(of entries: [ArchivedEntry]) -> [[UInt8]] {
+        var batches: [[Archived]] = []
+        var size = Int.max / 2
+        for entry in entries {
+            size += entry.content.count
+            if size > recordBytes || batches.last?.count == ProtocolLimits.archiveBatch {
+                batches.append([])
+                size = entry.content.count
+            }
+            batches[batches.count - 1].append(Archived(at: Instant(microseconds: entry.place.time), entry.content))
+        }
+        return batches.map { items in
+            var writer = ByteWriter()
+            writer.write(items)
+            return writer.bytes
+        }
     }
 
     // MARK: customers

@@ -22,10 +22,12 @@ public struct BackupRecord: Sendable, Equatable {
         case workItemHistory
         /// One redaction of a conversation. Since format 25.
         case redaction
+        /// Some entries of an audit trail, oldest first. Since format 26.
+        case audit
     }
 
     public let kind: Kind
-    /// The id of the customer or conversation, or the name of the document.
+    /// The id of the customer or conversation, or the name of the document or audit trail.
     public let id: String
     /// The holder of the key that seals the content. Nil if there is no personal data, as in a document or an erased
     /// conversation.
@@ -48,12 +50,14 @@ public struct BackupPlace: Sendable, Equatable, WireValue {
         case conversations = 2
         case ruleData = 3
         case workItems = 4
+        case audit = 5
     }
 
     public var part: Part
     /// An entity's key, or a configuration version in the `documents` part.
     public var after = ""
-    /// The position in the archive of the entity `after`. The next page has the entries before this time and number.
+    /// The position in the archive of the entity `after`. The next page has the entries before this time and number,
+    /// or in the `audit` part those after it.
     var rest: Rest?
 
     struct Rest: Sendable, Equatable {

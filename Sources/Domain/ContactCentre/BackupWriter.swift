@@ -76,6 +76,7 @@ public struct BackupWriter: Sendable {
             case .view: return .known
             default: return .refused("There is no such conversation, or these are not its messages")
             }
+        case .audit: return try await restoreAudit(record)
         case .redaction:
             guard let command = try? RedactionCommand(decoding: record.content), case .restore = command else {
                 return Self.unreadable
@@ -95,13 +96,30 @@ public struct BackupWriter: Sendable {
         }
     }
 
+    private func restoreAudit(_ record: BackupRecord) async throws -> Outcome {
+        guard let trail = AuditTrail(name: record.id) else { return .refused("There is no such audit trail") }
+        guard var items = try await missing(record.content, of: trail.entity), items.allSatisfy(trail.accepts) else {
+            return Self.unreadable
+        }
+        if let origin = trail.origin { items = try await missing(items, of: origin) }
+        if items.isEmpty { return .known }
+        try await system.audit(trail).restore(items)
+        return .restored
+    }
+
     /// Returns the entries in `content` that the entity's archive lacks; another backup may have restored some already.
     /// Returns nil if `content` cannot be decoded.
     private func missing(_ content: [UInt8], of entity: EntityID) async throws -> [Archived]? {
         var reader = ByteReader(content)
-        guard var items = try? reader.readList(Archived.self, limit: ProtocolLimits.archiveBatch),
-            (try? reader.finish()) != nil, let oldest = items.map(\.time).min(), let newest = items.map(\.time).max()
+        guard let items = try? reader.readList(Archived.self, limit: ProtocolLimits.archiveBatch),
+            (try? reader.finish()) != nil, !items.isEmpty
         else { return nil }
+        return try await missing(items, of: entity)
+    }
+
+    private func missing(_ all: [Archived], of entity: EntityID) async throws -> [Archived] {
+        guard let oldest = all.map(\.time).min(), let newest = all.map(\.time).max() else { return [] }
+        var items = all
         var place = ArchivePlace(time: newest.microseconds, number: .max)
         while !items.isEmpty, place.time >= oldest.microseconds {
             let there = try await system.node.archivedByLeader(200, of: entity, before: place)

@@ -58,6 +58,24 @@ import Testing
         }
     }
 
+    @Test(arguments: ["cust-", "cust-1", "cust-9", "audit-", "other-"])
+    func `a scan returns each entry of the owners with a prefix once, oldest first`(prefix: String) throws {
+        let disk = MemoryDisk()
+        let parts = Parts(75, owners: 40)
+        _ = store(parts, on: disk)
+        var reader = ArchiveReader(disk)
+        var found: [ArchivedEntry] = []
+        while true {
+            let start = ArchivePlace(time: .min, number: 0)
+            let scan = ArchiveScan(prefix: prefix, after: found.last?.owner ?? prefix, found.last?.place ?? start)
+            let page = try reader.page(of: scan, group: Self.group, parts: 0..<75)
+            if page.isEmpty { break }
+            found += page
+        }
+        let owners = Set(parts.all.map(\.owner)).filter { $0.hasPrefix(prefix) }.sorted()
+        #expect(found == owners.flatMap { Array(parts.entries(of: $0).reversed()) })
+    }
+
     @Test(arguments: [1, 7, 8, 9, 64, 75]) func `pages of an owner are complete and in order`(count: Int) throws {
         let disk = MemoryDisk()
         let parts = Parts(count)

@@ -124,7 +124,7 @@ struct RestoreRun {
     /// The kinds, in the order in which they are sent.
     static let kinds = [
         "document", "ruleData", "customer", "journey", "conversation", "transcript", "workItem", "workItemHistory",
-        "gap",
+        "audit", "gap",
     ]
     private static let lines = 500
     /// The size of one request. A single record may exceed it.

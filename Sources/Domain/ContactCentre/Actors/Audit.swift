@@ -19,11 +19,18 @@ public distributed actor Audit: EntityActor {
     public distributed func recordIntervention(_ intervention: Intervention) async throws {
         _ = try await send(.intervene(intervention))
     }
+
+    /// Appends entries of a backup, with their original times.
+    distributed func restore(_ entries: [Archived]) async throws {
+        _ = try await send(.restore(entries))
+    }
 }
 
 extension TandemSystem {
     /// Returns the trail of accesses to a customer's data.
     public func audit(of customer: CustomerID) -> Audit { activate(AuditState.id(of: customer)) }
+
+    func audit(_ trail: AuditTrail) -> Audit { activate(trail.entity) }
 
     /// The trail of supervisors' interventions.
     public var supervision: Audit { activate(AuditState.supervision) }

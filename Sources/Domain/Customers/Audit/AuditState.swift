@@ -27,6 +27,10 @@ public struct AuditState: Entity, Equatable {
     public static var revocations: EntityID { EntityID(.audit, "revocations") }
     /// The trail of the gaps that restored backups had.
     public static var inheritedGaps: EntityID { EntityID(.audit, "gaps") }
+    /// The changes of the configuration that came from a backup. The centre archives its own.
+    public static var restoredConfigurationChanges: EntityID { EntityID(.audit, "configuration") }
+    /// The changes of the cluster that came from a backup. The registry archives its own.
+    public static var restoredClusterChanges: EntityID { EntityID(.audit, "cluster") }
 
     public func nextDue(soft: Soft) -> Instant? { nil }
     public var isGone: Bool { true }
@@ -38,6 +42,7 @@ public struct AuditState: Entity, Equatable {
         case .note(let entry): Decision(AuditReply(), archived: [Archived(at: entry.time, entry.encoded)])
         case .intervene(let intervention):
             Decision(AuditReply(), archived: [Archived(at: intervention.entry.time, intervention.encoded)])
+        case .restore(let entries): Decision(AuditReply(), archived: entries)
         case .due: Decision(AuditReply())
         }
     }
@@ -57,6 +62,8 @@ public enum AuditCommand: EntityCommand, Equatable {
     case due
     /// Only for ``AuditState/supervision``, which takes no other entries.
     case intervene(Intervention)
+    /// Archives entries of a backup. Since format 26.
+    case restore([Archived])
 
     public typealias Reply = AuditReply
     public static var kind: EntityKind { .audit }
@@ -71,6 +78,10 @@ public enum AuditCommand: EntityCommand, Equatable {
         case .intervene(let intervention):
             writer.write(UInt8(3))
             writer.write(intervention)
+        case .restore(let entries):
+            writer.require(.v26)
+            writer.write(UInt8(4))
+            writer.write(entries)
         }
     }
 
@@ -79,6 +90,7 @@ public enum AuditCommand: EntityCommand, Equatable {
         case 1: self = .note(try reader.read())
         case 2: self = .due
         case 3: self = .intervene(try reader.read())
+        case 4: self = .restore(try reader.readList(limit: ProtocolLimits.archiveBatch))
         case let tag: throw .unknownTag("audit command", Int(tag))
         }
     }

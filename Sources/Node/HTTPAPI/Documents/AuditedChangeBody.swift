@@ -15,6 +15,8 @@ struct AuditedChangeBody {
             "backup", "cluster", "erasureParticipant", "joinToken", "node", "operation", "redaction", "scores", "shard",
         ]
 
+    static let clusterSources = [EntityID(.cluster, ClusterState.key), AuditState.restoredClusterChanges]
+
     static let schema = Schema.object(
         "AuditedChange",
         [
@@ -40,7 +42,7 @@ struct AuditedChangeBody {
 
     init(_ item: ArchiveList.Item) throws(WireError) {
         time = Instant(microseconds: item.cursor.place.time)
-        if item.entity.kind == .cluster {
+        if Self.clusterSources.contains(item.entity) {
             let entry = try ClusterAuditEntry(decoding: item.content)
             kind = entry.kind
             id = entry.id

@@ -26,8 +26,8 @@ extension AuditRoutes {
         try services.require(.v24, for: "the audit of changes")
         let (began, limit, from) = (services.now, Paging(request).limit, try request.time("from"))
         var sources: [EntityID] = []
-        if scope != "cluster" { sources.append(CentreState.id) }
-        if scope != "configuration" { sources.append(EntityID(.cluster, ClusterState.key)) }
+        if scope != "cluster" { sources += [CentreState.id, AuditState.restoredConfigurationChanges] }
+        if scope != "configuration" { sources += AuditedChangeBody.clusterSources }
         var entries = ArchiveList(sources, after: try request.archiveCursor(), count: 200, services.node)
         var (items, next): ([JSONValue], ArchiveList.Cursor?) = ([], nil)
         var (scanned, returned) = (0, 0)

@@ -9,7 +9,7 @@ import Routing
 enum BackupRoutes {
     private static let path = "\(Route.base)/cluster/backups"
     private static let gapKind = "gap"
-    private static let places = PositionCursor(numbers: "0[0-4]0[01][0-9a-f]{32}")
+    private static let places = PositionCursor(numbers: "0[0-5]0[01][0-9a-f]{32}")
     private static let cursor = Route.QueryParameter(
         name: "cursor", schema: .text(1...1_000), note: "The previous page's nextCursor.")
 

@@ -11,7 +11,7 @@ extension Schema {
             "kind",
             .choice([
                 "document", "ruleData", "customer", "journey", "conversation", "transcript", "workItem",
-                "workItemHistory", "redaction", "gap",
+                "workItemHistory", "redaction", "audit", "gap",
             ])),
         .required("id", .text(1...512)),
         .optional("customer", .text(1...64), "The customer whose key encrypts the content, or whose journey it is."),

@@ -102,6 +102,7 @@ extension ClusterNode {
             salvage(entries, part: part, of: shard) { respond(Self.answer($0)) }
         case .remains(let shard, let part): reportRemains(of: part, in: shard, respond)
         case .gaps(let shard): readGaps(of: shard) { respond(Self.answer($0)) }
+        case .archiveScan(let shard, let scan): read(scan, in: shard) { respond(Self.answer($0)) }
         case .progress(let shard):
             confirmDelivered(shard) { progress in
                 var writer = ByteWriter()

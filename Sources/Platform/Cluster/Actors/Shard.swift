@@ -131,16 +131,27 @@ actor Shard {
     /// before the shard is open.
     func archived(_ page: ArchivePage) -> (entries: [ArchivedEntry], parts: Range<UInt64>)? {
         guard let core else { return nil }
+        let (unwritten, stored) = entityParts(of: core)
+        let entries = unwritten.flatMap { $0.entries(of: page.entity, before: page.before) }
+        let open = core.state.archive.entries(of: page.entity, before: page.before)
+        return (entries + open + core.state.preserved.entries(page), stored)
+    }
+
+    /// Returns the same for the entries that a scan selects.
+    func archived(_ scan: ArchiveScan) -> (entries: [ArchivedEntry], parts: Range<UInt64>)? {
+        guard let core else { return nil }
+        let (unwritten, stored) = entityParts(of: core)
+        let entries = unwritten.flatMap { $0.entries.filter(scan.includes) }
+        return (entries + core.state.archive.entries(of: scan) + core.state.preserved.entries(of: scan), stored)
+    }
+
+    private func entityParts(of core: ShardCore) -> (unwritten: [ArchivePart], stored: Range<UInt64>) {
         let archive = core.state.archive
         // Use only the consecutive parts at the end: a snapshot may have been installed since, and it brings its own
         // files.
         let unwritten = core.unwritten.filter { $0.series == .entities }
         let parts = zip(unwritten.reversed(), archive.parts.reversed()).prefix { $0.0.number == $0.1 }.map(\.0)
-        let entries = parts.flatMap { $0.entries(of: page.entity, before: page.before) }
-        return (
-            entries + archive.entries(of: page.entity, before: page.before) + core.state.preserved.entries(page),
-            archive.parts.lowerBound..<(parts.last?.number ?? archive.parts.upperBound)
-        )
+        return (parts, archive.parts.lowerBound..<(parts.last?.number ?? archive.parts.upperBound))
     }
 
     /// Records that a completed part is being written.

@@ -1,3 +1,4 @@
+internal import NodeLog
 internal import Primitives
 
 /// A request that addresses a node rather than an entity. It is the payload of a `nodeCall` frame on the `calls` link,
@@ -47,6 +48,8 @@ enum NodeRequest: WireValue, Equatable {
     case pinUsedIDs(ShardID)
     /// Stores these bytes beside the machine's backups. The reply is a flag: false if that has failed. Format 25.
     case backupNote([UInt8])
+    /// The next page of a scan of a shard's archive: an optional list of ``ArchivedEntry``. Format 26.
+    case archiveScan(ShardID, ArchiveScan)
 
     private var firstFormat: FormatVersion {
         switch self {
@@ -56,6 +59,7 @@ enum NodeRequest: WireValue, Equatable {
         case .feedHeads, .feed: .v24
         case .historyEntry(_, _, let isIdle): isIdle ? .v25 : .v24
         case .heldMessages, .salvage, .remains, .gaps, .softReceipt, .directoryEntry, .pinUsedIDs, .backupNote: .v25
+        case .archiveScan: .v26
         }
     }
 
@@ -128,6 +132,12 @@ enum NodeRequest: WireValue, Equatable {
         case .backupNote(let note):
             writer.write(UInt8(43))
             writer.write(bytes: note)
+        case .archiveScan(let shard, let scan):
+            writer.write(UInt8(44))
+            writer.write(shard.number)
+            writer.write(scan.prefix)
+            writer.write(scan.owner)
+            scan.place.encode(into: &writer)
         }
     }
 
@@ -163,6 +173,10 @@ enum NodeRequest: WireValue, Equatable {
         case 41: self = .directoryEntry(try reader.read())
         case 42: self = .pinUsedIDs(ShardID(try reader.read(UInt32.self)))
         case 43: self = .backupNote(try reader.readBytes())
+        case 44:
+            let shard = ShardID(try reader.read(UInt32.self))
+            let (prefix, owner) = (try reader.readString(), try reader.readString())
+            self = .archiveScan(shard, ArchiveScan(prefix: prefix, after: owner, try ArchivePlace(from: &reader)))
         case let tag: throw .unknownTag("question to a node", Int(tag))
         }
     }

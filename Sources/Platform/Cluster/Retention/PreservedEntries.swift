@@ -23,6 +23,10 @@ struct PreservedEntries {
         return Array(known[..<known.firstPlace { $0.place >= page.before }].suffix(page.count))
     }
 
+    func entries(of scan: ArchiveScan) -> [ArchivedEntry] {
+        byEntity.values.filter { $0.last.map(scan.includes) ?? false }.flatMap { $0.filter(scan.includes) }
+    }
+
     mutating func add(_ entries: [ArchivedEntry], of entity: EntityID) {
         let added = missing(among: entries, of: entity)
         bytes += added.reduce(0) { $0 + $1.size }

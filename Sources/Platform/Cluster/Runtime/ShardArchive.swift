@@ -75,6 +75,8 @@ struct ShardArchive: WireValue, Equatable {
         return owners.indices.filter { owners[$0] == hash }.map { entries[$0] }.of(entity, before: place)
     }
 
+    func entries(of scan: ArchiveScan) -> [ArchivedEntry] { entries.filter(scan.includes) }
+
     func encode(into writer: inout ByteWriter) {
         parts.encode(into: &writer)
         for ending in endings { writer.write(ending) }

@@ -77,6 +77,23 @@ struct ArchiveFile {
         return Array(found.prefix(limit))
     }
 
+    /// Returns at least the first page that a scan selects in this file.
+    func entries(of scan: ArchiveScan, on disk: any Disk, blocksRead: inout Int) throws(ArchiveError) -> [ArchivedEntry]
+    {
+        var (found, size) = ([ArchivedEntry](), 0)
+        var next = directory.lastBlock(of: scan.owner, before: scan.place) ?? 0
+        while next < directory.blocks.count, size < ArchiveScan.pageBytes {
+            let first = directory.blocks[next].owner
+            guard first < scan.prefix || first.hasPrefix(scan.prefix) else { break }
+            blocksRead += 1
+            let entries = try block(next, on: disk).filter(scan.includes)
+            found += entries
+            size = entries.reduce(size) { $0 + $1.size }
+            next += 1
+        }
+        return found
+    }
+
     /// Treats a read error as damage.
     private static func read(
         _ file: any DiskFile, at offset: UInt64, count: Int, _ name: ArchiveName

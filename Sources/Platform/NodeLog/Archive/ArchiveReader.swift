@@ -25,6 +25,18 @@ public struct ArchiveReader {
         try Self.retrying { () throws(ArchiveError) in try find(limit, owner, place, group, parts) }
     }
 
+    /// Returns the next page of a scan. It fails like ``newest(_:of:before:group:parts:)``.
+    package mutating func page(
+        of scan: ArchiveScan, group: UInt32, parts: Range<UInt64>
+    ) throws(ArchiveError) -> [ArchivedEntry] {
+        let found = try Self.retrying { () throws(ArchiveError) in
+            try search(group, parts, for: nil) { (file, disk, blocksRead) throws(ArchiveError) in
+                try file.entries(of: scan, on: disk, blocksRead: &blocksRead)
+            }
+        }
+        return scan.page(of: found)
+    }
+
     /// Returns the marks of the newest gaps that can affect the preceding ``newest(_:of:before:group:parts:)``.
     ///
     /// It reads nothing unless a cached directory has a mark. A cached directory from before a gap is harmless: the
@@ -117,6 +129,18 @@ public struct ArchiveReader {
     private mutating func find(
         _ limit: Int, _ owner: String, _ place: ArchivePlace, _ group: UInt32, _ parts: Range<UInt64>
     ) throws(ArchiveError) -> [ArchivedEntry] {
+        let found = try search(group, parts, for: owner) { (file, disk, blocksRead) throws(ArchiveError) in
+            try file.newest(limit, of: owner, before: place, on: disk, blocksRead: &blocksRead)
+        }
+        return Array(found.sorted { $0.place > $1.place }.prefix(limit))
+    }
+
+    /// Reads from each file with one of the parts.
+    /// - Parameter owner: the only one whose entries are wanted, if there is one.
+    private mutating func search(
+        _ group: UInt32, _ parts: Range<UInt64>, for owner: String?,
+        _ read: (ArchiveFile, any Disk, inout Int) throws(ArchiveError) -> [ArchivedEntry]
+    ) throws(ArchiveError) -> [ArchivedEntry] {
         guard !parts.isEmpty else { return [] }
         var found: [ArchivedEntry] = []
         var next = parts.lowerBound
@@ -127,17 +151,18 @@ public struct ArchiveReader {
             next = name.parts.upperBound
             // A file's name determines its entries, so a file that is known to lack the owner need not be opened.
             // Only the mark of a gap can be new.
-            if owner != ArchiveStore.gapOwner, let file = known[group]?[name], !file.directory.mayHold(owner) {
+            if let owner, owner != ArchiveStore.gapOwner, let file = known[group]?[name], !file.directory.mayHold(owner)
+            {
                 files[name] = file
                 continue
             }
             let file = try ArchiveFile(disk, name, in: group, known: known[group]?[name])
             files[name] = file
-            found += try file.newest(limit, of: owner, before: place, on: disk, blocksRead: &blocksRead)
+            found += try read(file, disk, &blocksRead)
         }
         guard next >= parts.upperBound else { throw .missing(part: next) }
         remember(files, group)
-        return Array(found.sorted { $0.place > $1.place }.prefix(limit))
+        return found
     }
 
     private mutating func remember(_ files: [ArchiveName: ArchiveFile], _ group: UInt32) {
