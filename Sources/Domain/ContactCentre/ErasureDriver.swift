@@ -271,8 +271,9 @@ public struct ErasureDriver: Sendable {
         if let state = copy?.state, !state.isErased {
             let owner = state.work?.identification.customer
             guard owners.contains(owner) else { return true }
-            // Another customer's hold can reach it through an address, or through the conversation that it is a task of.
-            if owner == nil || id.isTypedWorkItem, try await HoldCoverage(system).cause(for: id) != nil { return false }
+            // Another customer's hold can reach it through an address, an earlier link, or the source of a task.
+            let isShared = owner == nil || id.isTypedWorkItem || state.work?.heldFor.isEmpty == false
+            if isShared, try await HoldCoverage(system).cause(for: id) != nil { return false }
             // No one is in a snoozed conversation, and it could delay the erasure by months.
             if state.snoozeEnd != nil { _ = try await system.conversation(id).followUp(.dismiss, by: nil) }
             guard state.canErase else { return false }

@@ -4,6 +4,20 @@ public import Routing
 
 /// All customers and conversations that legal holds cover, by the rules of ``HoldCoverage``.
 public struct LegalHolds: Sendable {
+    /// An identifier of a held customer does not list all who have it.
+    public struct UnlistedHolders: Error, CustomStringConvertible {
+        let customer: CustomerID
+        let isFull: Bool
+
+        public var description: String {
+            let cause =
+                isFull
+                ? "at least \(IdentifierState.holderLimit) records, which is more than Tandem can find"
+                : "many records, which Tandem finds a few minutes after the version floor is raised to 4"
+            return "The held customer \(customer) shares an identifier with \(cause)"
+        }
+    }
+
     private static let concurrentReads = 64
 
     /// In order of their ids.
@@ -11,17 +25,19 @@ public struct LegalHolds: Sendable {
     private let identifiers: [CustomerIdentifier]
     private let asOf: Instant
     private let system: TandemSystem
-    private var terms: [IndexTerm] { customers.map(IndexTerm.customer) + [.protected] }
+    private var terms: [IndexTerm] {
+        customers.flatMap { [IndexTerm.customer($0), .heldFor($0)] } + identifiers.map(IndexTerm.mention) + [.protected]
+    }
 
     /// Reads the holds from the leaders of all shards.
-    /// - Throws: ``CallError`` if one does not reply.
+    /// - Throws: ``CallError`` if one does not reply, or ``UnlistedHolders``.
     public init(_ system: TandemSystem) async throws {
         self.system = system
         asOf = system.node.world.entityClock.now
         let records: [CustomerView] = try await Self.collect(from: Self.placed(system)) { id in
             guard let group = try await CustomerGroup(of: id, system) else { return [] }
-            let sharers = try await HoldCoverage(system).sharers(of: group).filter { !$0.isDifferent }
-            return group.members + sharers.flatMap(\.group.members)
+            try await Self.requireAllHolders(of: group, system)
+            return try await HoldCoverage(system).records(coveredBy: group)
         }
         customers = Set(records.map(\.id)).sorted()
         identifiers = Set(records.flatMap(\.identifiers).flatMap { [$0] + $0.otherSpellings }).sorted()
@@ -66,6 +82,17 @@ public struct LegalHolds: Sendable {
         }
     }
 
+    private static func requireAllHolders(of group: CustomerGroup, _ system: TandemSystem) async throws {
+        for identifier in group.whole.identifiers.flatMap({ [$0] + $0.otherSpellings }) {
+            let count = try await system.identifier(identifier).mentions().holders.count
+            guard count >= IdentifierState.lookUpLimit else { continue }
+            let isFull = count >= IdentifierState.holderLimit
+            guard !isFull, try await system.erasures.pending().areHoldersListed else {
+                throw UnlistedHolders(customer: group.primary.id, isFull: isFull)
+            }
+        }
+    }
+
     private func conversations(withAnyOf terms: [IndexTerm]) async throws -> Set<ConversationID> {
         var found: Set<ConversationID> = []
         for query in RetentionPermit(asOf: asOf, terms: terms).queries {
@@ -74,7 +101,7 @@ public struct LegalHolds: Sendable {
         return found
     }
 
-    private static func collect<Key: Sendable, Value: Sendable>(
+    static func collect<Key: Sendable, Value: Sendable>(
         from keys: [Key], _ read: @escaping @Sendable (Key) async throws -> [Value]
     ) async throws -> [Value] {
         var found: [Value] = []

@@ -102,6 +102,7 @@ package struct ConversationTurn {
         case .addTask(let task, let customer): return addTask(task, startedWith: customer)
         case .protect(let isProtected): return protect(isProtected)
         case .retain(let isRetained): return retain(isRetained)
+        case .holdFor(let customers): return hold(for: customers)
         case .erase(let customer): return erase(of: customer)
         case .recovered(let shard): recovered(shard)
         case .copy: return state.copy

@@ -17,10 +17,17 @@ extension IndexTerm {
     /// Kept by a policy.
     public static let retained = IndexTerm("retained")
     public static let redacted = IndexTerm("redacted")
+    /// It has at least one term ``heldFor(_:)``.
+    public static let relinkedUnderHold = IndexTerm("relinked under a hold")
 
     public static func queue(_ id: QueueID) -> IndexTerm { IndexTerm("queue", id.key) }
     public static func division(_ name: String) -> IndexTerm { IndexTerm("division", name) }
     public static func customer(_ id: CustomerID) -> IndexTerm { IndexTerm("customer", id.key) }
+    public static func heldFor(_ id: CustomerID) -> IndexTerm { IndexTerm("held for", id.key) }
+    /// Anonymous with this identifier, which itself lists only its newest mentions.
+    public static func mention(_ identifier: CustomerIdentifier) -> IndexTerm {
+        IndexTerm("mention", identifier.description)
+    }
     public static func externalID(_ id: String) -> IndexTerm { IndexTerm("external id", id) }
     /// The agent has a segment, started the conversation or has it snoozed. Offers of the live ticket are known only to
     /// its queue.
@@ -56,6 +63,8 @@ extension ConversationState {
         if work.isProtected { terms.append(.protected) }
         if work.isRetained { terms.append(.retained) }
         if let customer = work.identification.customer { terms.append(.customer(customer)) }
+        if !work.heldFor.isEmpty { terms += [.relinkedUnderHold] + work.heldFor.map(IndexTerm.heldFor) }
+        terms += mentioned.sorted().map(IndexTerm.mention)
         if let name = work.externalID { terms.append(.externalID(name)) }
         let agents = segments.map(\.agent) + [owner?.agent, work.outboundBy, work.snooze?.agent].compactMap(\.self)
         return terms + agents.map(IndexTerm.agent)

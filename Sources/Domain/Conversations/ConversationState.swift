@@ -133,6 +133,7 @@ public struct ConversationState: Entity, Equatable {
         case .reopened(var work):
             work.isProtected = self.work?.isProtected ?? false
             work.isRetained = self.work?.isRetained ?? false
+            work.heldFor = self.work?.heldFor ?? []
             work.tasks = self.work?.tasks ?? []
             self.work = work
             ended = nil
@@ -253,6 +254,7 @@ public struct ConversationState: Entity, Equatable {
         case .taskAdded(let task): work?.tasks.append(task)
         case .protectionSet(let isProtected): work?.isProtected = isProtected
         case .retentionSet(let isRetained): work?.isRetained = isRetained
+        case .heldForSet(let customers): work?.heldFor = customers
         case .erased: erase()
         case .erasureDated: work?.erasedAt = time
         case .wrapUpRequested(let segment):
@@ -287,6 +289,7 @@ public struct ConversationState: Entity, Equatable {
         work?.erase()
         work?.isProtected = false
         work?.isRetained = false
+        work?.heldFor = []
         reasons = []
         transferredTo = nil
         transcript = nil

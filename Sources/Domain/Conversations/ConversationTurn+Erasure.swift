@@ -14,6 +14,13 @@ extension ConversationTurn {
         return .done
     }
 
+    mutating func hold(for customers: [CustomerID]) -> ConversationReply {
+        guard let work = state.work else { return .unknown }
+        let all = work.heldFor + customers.filter { !work.heldFor.contains($0) }
+        if all != work.heldFor, !state.isErased { log(.heldForSet(all.suffix(NewConversation.heldForLimit))) }
+        return .done
+    }
+
     /// - Parameter customer: the customer that it must belong to, or nil if it must be anonymous.
     /// - Returns: its view if it is still open, in which case nothing is erased.
     mutating func erase(of customer: CustomerID?) -> ConversationReply {

@@ -87,5 +87,5 @@ extension ConversationTurn {
 
 extension ConversationState {
     /// The added interactions and the tasks, which share its customer.
-    fileprivate var dependents: [ConversationID] { added.map(\.id) + (work?.tasks ?? []) }
+    public var dependents: [ConversationID] { added.map(\.id) + (work?.tasks ?? []) }
 }

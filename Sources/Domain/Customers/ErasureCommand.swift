@@ -42,6 +42,8 @@ public enum ErasureCommand: EntityCommand, Equatable {  // wire: since=23
     case redactionBegan(ConversationID)  // wire: tag=16 since=25
     /// Sent by a conversation that has deleted its old key, which the disks must now lose too.
     case redactionCopied(ConversationID)  // wire: tag=17 since=25
+    /// Records that the identifiers list the holders that they left out before format 26.
+    case holdersListed  // wire: tag=18 since=26
 
     public typealias Reply = ErasureReply
     public static var kind: EntityKind { .erasures }
@@ -54,7 +56,7 @@ public enum ErasureCommand: EntityCommand, Equatable {  // wire: since=23
     }
     public var isRepeatable: Bool {
         switch self {
-        case .readKeys, .register, .confirm, .retain, .identifiersPurged, .setProtectionsComplete: true
+        case .readKeys, .register, .confirm, .retain, .identifiersPurged, .setProtectionsComplete, .holdersListed: true
         default: isRead
         }
     }
@@ -76,6 +78,7 @@ public enum ErasureEvent: WireValue, Equatable {  // wire: since=23
     case conversationsKept(UInt64)  // wire: tag=10 since=25 0.as=varint
     case redactionBegan(ConversationID)  // wire: tag=11 since=25
     case redactionCopied(ConversationID)  // wire: tag=12 since=25
+    case holdersListed  // wire: tag=13 since=26
 }
 
 public struct ErasureReply: EntityMessage, Equatable {  // wire: since=23
@@ -93,6 +96,8 @@ public struct ErasureReply: EntityMessage, Equatable {  // wire: since=23
     public var keepingConversations: [CustomerID] = []
     /// Set only in the reply to `pending`.
     public var redactions = PendingRedactions()  // wire: since=25
+    /// Set only in the reply to `pending`.
+    public var areHoldersListed: Bool = false  // wire: since=26
 
     /// Whether the applications may protect conversations that the cluster does not know to be protected.
     public var awaitsProtections: Bool {

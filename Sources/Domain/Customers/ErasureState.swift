@@ -107,6 +107,7 @@ public struct ErasureState: Entity, Equatable {
     /// The numbers of the pending erasures that keep their customers' conversations.
     private var keeping: Set<UInt64> = []
     private var redactions = PendingRedactions()
+    private var areHoldersListed = false
 
     public init(key: String) {}
 
@@ -130,6 +131,7 @@ public struct ErasureState: Entity, Equatable {
             reply.protectionRevision = protectionRevision
             reply.keepingConversations = keepingConversations
             reply.redactions = redactions
+            reply.areHoldersListed = areHoldersListed
             return Decision(reply)
         case .find(let number):
             let awaited = participants.filter { $0.unconfirmed.contains(number) }
@@ -181,6 +183,7 @@ public struct ErasureState: Entity, Equatable {
                 !redactions.conversations.contains(id) && redactions.conversations.count < PendingRedactions.limit
             return Decision(ErasureReply([]), events: isNew ? [.redactionBegan(id)] : [])
         case .redactionCopied(let id): return Decision(ErasureReply([]), events: [.redactionCopied(id)])
+        case .holdersListed: return Decision(ErasureReply([]), events: areHoldersListed ? [] : [.holdersListed])
         case .setProtectionsComplete(let new, let revision):
             var reply = ErasureReply([])
             reply.protectionRevision = protectionRevision
@@ -254,6 +257,7 @@ public struct ErasureState: Entity, Equatable {
         case .protectionsCompleteSet(let new):
             areProtectionsComplete = new
             if !new { protectionRevision += 1 }
+        case .holdersListed: areHoldersListed = true
         case .conversationsKept(let number): keeping.insert(number)
         case .unregistered(let id):
             release(unconfirmed, from: id, at: time)
@@ -321,7 +325,9 @@ public struct ErasureState: Entity, Equatable {
     public func encodeState(into writer: inout ByteWriter) {
         let needsVersion4 = areProtectionsComplete || protectionRevision > 0 || !keeping.isEmpty
         let withoutRedactions: UInt8 = needsVersion4 ? 4 : !retained.isEmpty ? 3 : participants.isEmpty ? 1 : 2
-        let version = redactions == PendingRedactions() ? withoutRedactions : 5
+        // Version 6 has the content of version 5.
+        let version = areHoldersListed ? 6 : redactions == PendingRedactions() ? withoutRedactions : 5
+        if areHoldersListed { writer.require(.v26) }
         writer.write(version)
         writer.writeVariable(last)
         writer.write(erasures)
@@ -336,7 +342,8 @@ public struct ErasureState: Entity, Equatable {
     }
 
     public init(key: String, decodingState reader: inout ByteReader) throws(WireError) {
-        let version = try reader.readStateVersion(of: Self.kind, newest: 5)
+        let version = try reader.readStateVersion(of: Self.kind, newest: 6)
+        areHoldersListed = version >= 6
         last = try reader.readVariable()
         erasures = try reader.readList(limit: Self.limit)
         backedUp = try reader.readOptionalNumber()

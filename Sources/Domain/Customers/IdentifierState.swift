@@ -16,8 +16,13 @@ public struct IdentifierState: Entity, Equatable {
     public static func recoveredCommand(_ shard: ShardID) -> IdentifierCommand { .recovered(shard) }
     public static func freshSoft() -> Soft { Soft() }
 
-    /// The most customers that can share one identifier. With two or more, the identifier alone cannot select one.
-    public static let holderLimit = 20
+    /// The most holders that a look-up returns, and that are stored before format 26. With two or more, the identifier
+    /// alone cannot select one.
+    public static let lookUpLimit = 20
+    /// The most customers that writes can give one identifier.
+    public static let sharerLimit = 10_000
+    /// The most holders that are stored. Concurrent writes and earlier releases' data can exceed ``sharerLimit``.
+    public static let holderLimit = 12_000
     /// Beyond this limit the oldest mention is dropped, and an erasure no longer finds that conversation.
     public static let mentionLimit = 1_000
     /// After this time the customer is asked whether the write has happened.
@@ -46,7 +51,7 @@ public struct IdentifierState: Entity, Equatable {
         _ command: IdentifierCommand, soft: inout Soft, in context: inout DecisionContext
     ) -> Decision<IdentifierState> {
         guard let identifier else { return Decision(IdentifierReply([])) }
-        let reply = IdentifierReply(holders)
+        let reply = IdentifierReply(Array(holders.prefix(Self.lookUpLimit)))
         switch command {
         case .holders: return Decision(reply)
         case .resolve(let candidate):
@@ -58,10 +63,11 @@ public struct IdentifierState: Entity, Equatable {
             let others = holders.filter { $0 != customer }
             // For a holder without a reservation a `letGo` may be in flight, which would end a new one.
             let mayLeave = holders.contains(customer) && reservations[customer] == nil
+            let first = Array(others.prefix(Self.lookUpLimit))
             guard !mayLeave, others.count < (isExclusive ? 1 : Self.holderLimit) else {
-                return Decision(IdentifierReply(others))
+                return Decision(IdentifierReply(first))
             }
-            return Decision(IdentifierReply(others + [customer]), events: [.reserved(customer)])
+            return Decision(IdentifierReply(first + [customer]), events: [.reserved(customer)])
         case .cancel(let customer):
             return Decision(reply, events: reservations[customer] == nil ? [] : [.letGo(customer)])
         case .due:
@@ -71,7 +77,8 @@ public struct IdentifierState: Entity, Equatable {
                 outgoing: overdue.map { .logged(CustomerCommand.confirm(identifier), to: $0.key) })
         case .hold(let customer):
             if reservations[customer] != nil { return Decision(reply, events: [.reservationEnded(customer)]) }
-            let isKnown = holders.contains(customer) || holders.count >= Self.holderLimit
+            let limit = context.format >= .v26 ? Self.holderLimit : Self.lookUpLimit
+            let isKnown = holders.contains(customer) || holders.count >= limit
             return Decision(reply, events: isKnown ? [] : [.held(customer)])
         case .letGo(let customer):
             return Decision(reply, events: holders.contains(customer) ? [.letGo(customer)] : [])
@@ -106,6 +113,7 @@ public struct IdentifierState: Entity, Equatable {
         writer.write(reservations.isEmpty ? 1 : Self.version)
         writer.write(holders)
         writer.write(mentions)
+        if holders.count > Self.lookUpLimit { writer.require(.v26) }
         guard !reservations.isEmpty else { return }
         writer.require(.v26)
         for holder in holders { writer.write(reservations[holder]) }
@@ -128,7 +136,7 @@ public enum IdentifierCommand: EntityCommand, Equatable {
     case hold(CustomerID)
     case letGo(CustomerID)
     case recovered(ShardID)
-    /// Returns the holders, and the anonymous conversations that carried the identifier.
+    /// Returns all holders, and the anonymous conversations that carried the identifier.
     case mentions
     /// A logged message from a conversation, which adds or removes its mention.
     case mention(ConversationID, stands: Bool)

@@ -130,8 +130,13 @@ public struct AssembledNode: Sendable {
         let retention = RetentionDriver(system: system, cache: cache) { [logger] error in
             logger.warning("retention is delayed: \(error)")
         }
+        let backfill = HolderBackfill(system: system) { [logger] error in
+            logger.notice("the check of customers' identifiers is delayed, and is retried: \(error)")
+        }
+        async let registering: Void = backfill.run()
         await retention.run()
         await erasing
+        await registering
     }
 
     /// Delays listening until the node knows the leaders, since earlier clients would only wait. If the cluster is

@@ -56,6 +56,18 @@ import Testing
         #expect(bench.give(.holders).reply.holders == [ben])
     }
 
+    @Test(arguments: [(FormatVersion.v25, 20), (.v26, 25)])
+    func `an identifier lists all its holders from format 26, and a look-up the first 20`(
+        format: FormatVersion, stored: Int
+    ) {
+        var bench = Bench<IdentifierState>(mail.description)
+        bench.format = format
+        let customers = (0..<25).map { CustomerID("p-\($0)") }
+        for customer in customers { bench.give(.hold(customer)) }
+        #expect(bench.give(.holders).reply.holders == Array(customers.prefix(20)))
+        #expect(bench.give(.mentions).reply.holders == Array(customers.prefix(stored)))
+    }
+
     @Test func `a customer tells its identifiers what has changed, and only that`() {
         var bench = Bench<CustomerState>(Samples.zoe.key)
         #expect(bench.give(.view).reply == .unknown)

@@ -124,6 +124,8 @@ extension GoldenBytes {
           3401
         conversation event erasureDated
           2d
+        conversation event heldForSet
+          360105702d7a6f65
         conversation event labelSet
           31016c
         conversation event agentsExcluded
@@ -284,6 +286,8 @@ extension GoldenBytes {
           2c01
         conversation command retain
           3201
+        conversation command holdFor
+          340105702d7a6f65
         conversation command checked
           2d000003616e6e
         conversation command checked (2)

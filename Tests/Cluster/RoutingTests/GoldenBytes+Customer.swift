@@ -170,6 +170,8 @@ extension GoldenBytes {
           0b0163
         erasure event redactionCopied
           0c0163
+        erasure event holdersListed
+          0d
         erasure command pending
           01
         erasure command find
@@ -204,6 +206,8 @@ extension GoldenBytes {
           100163
         erasure command redactionCopied
           110163
+        erasure command holdersListed
+          12
         state nothing to forget
           01000000
         state of two to be forgotten
@@ -213,6 +217,8 @@ extension GoldenBytes {
           02000000010161016200
         state with redactions
           0501000000000000010163010100000000000000
+        state with all holders listed
+          06000000000000000000
         thread event begun
           0103632d39
         thread event letGo
@@ -234,6 +240,8 @@ extension GoldenBytes {
         audit command intervene
           030000ceeeb540060003616e6e13636f6e766572736174696f6e2e61737369676e026e3104026331056e6f7274680106
           757267656e74010777616974696e67010573616c657300000001037a6f65000000
+        audit command restore
+          04010000ceeeb5400600020102
         state of an audit
           01
         keys event made

@@ -24,11 +24,13 @@ extension Samples {
         .claim(zoe), .unlink(zoe, dropping: ["email"]), .addTask(ConversationID("w-1"), customer: zoe),
         .link(zoe, .signIn),
     ]
-    static let protectionCommands: [ConversationCommand] = [.protect(true), .retain(true)]
+    static let protectionCommands: [ConversationCommand] = [.protect(true), .retain(true), .holdFor([zoe])]
     static let checkedCommands: [ConversationCommand] = [
         .checked(.end, .owner(ann)), .checked(.abandon, .divisions(["n"])),
     ]
-    static let privacyEvents: [ConversationEvent] = [.protectionSet(true), .retentionSet(true), .erasureDated]
+    static let privacyEvents: [ConversationEvent] = [
+        .protectionSet(true), .retentionSet(true), .erasureDated, .heldForSet([zoe]),
+    ]
     static let redactionCommands: [ConversationCommand] = [
         .redact(.begin(.file(2, index: 1))), .redact(.restore(Redaction(.record("note/7"), at: time), created: time)),
         .redact(.copy([Archived(at: time, [1, 2])], progress: nil, isLast: true)),
@@ -100,7 +102,7 @@ extension Samples {
         .asked([zoe]), .noted(1, .purging, openConversations: 0), .backedUp(1), .registered("a", owner: "b"),
         .unregistered("a"), .confirmed(1, participant: "a"), .retained(1, zoe, [contacts[2]]), .identifiersPurged(2),
         .protectionsCompleteSet(true), .conversationsKept(1), .redactionBegan(ConversationID("c")),
-        .redactionCopied(ConversationID("c")),
+        .redactionCopied(ConversationID("c")), .holdersListed,
     ]
     static let erasureCommands: [ErasureCommand] = [
         .pending, .find(1), .ask([zoe]), .note(300, .erasing, openConversations: 2), .readKeys, .wroteKeys(2),
@@ -108,6 +110,7 @@ extension Samples {
         .conversationErased(ConversationID("c"), division: "d"), .retain(1, zoe, [contacts[2]]),
         .retained([zoe], after: "p"), .identifiersPurged(2), .setProtectionsComplete(true, revision: nil),
         .askKeepingConversations([zoe]), .redactionBegan(ConversationID("c")), .redactionCopied(ConversationID("c")),
+        .holdersListed,
     ]
     static let erasureStates: [NamedState<ErasureState>] = [
         NamedState("nothing to forget", key: "all", []),
@@ -118,6 +121,7 @@ extension Samples {
         NamedState(
             "with redactions", key: "all",
             [.redactionCopied(ConversationID("b")), .redactionBegan(ConversationID("c"))]),
+        NamedState("with all holders listed", key: "all", [.holdersListed]),
     ]
 
     static let keysEvents: [DataKeysEvent] = [
@@ -146,6 +150,7 @@ extension Samples {
                 AuditEntry("conversation.assign", by: "ann", on: NodeID("n1"), at: time),
                 with: ConversationID("c1").entity, division: "north", reason: "urgent",
                 before: .init(state: "waiting", queue: "sales"), asked: .init(state: nil, agent: "zoe"))),
+        .restore([Archived(at: time, [1, 2])]),
     ]
     static let auditStates: [NamedState<AuditState>] = [NamedState("of an audit", key: "p-zoe", [])]
 

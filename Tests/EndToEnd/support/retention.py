@@ -40,6 +40,10 @@ def run_job(stack: Stack, kind: str = "retention.sweep", key: str = "") -> None:
     until_equal(lambda: sql(stack, state), [])
 
 
+def held_conversations(stack: Stack) -> set[str]:
+    return {item["id"] for item in stack.admin.get("/legal-holds/conversations")["items"]}
+
+
 def hold(stack: Stack, customer: str) -> str:
     """Places a legal hold, and returns the path that releases it."""
     path = f"/customers/{customer}/legal-hold"

@@ -56,6 +56,11 @@ public distributed actor Conversation: EntityActor {
         try await send(.retain(isRetained)) == .done
     }
 
+    /// Lets these customers' legal holds cover the conversation after its link or its addresses have changed.
+    distributed func hold(for customers: [CustomerID]) async throws {
+        _ = try await send(.holdFor(customers))
+    }
+
     /// Links the conversation, or changes the basis of its link. Returns nil if there is no such conversation.
     public distributed func link(to customer: CustomerID, by basis: IdentityBasis) async throws -> ConversationView? {
         guard case .view(let view) = try await send(.link(customer, basis)) else { return nil }

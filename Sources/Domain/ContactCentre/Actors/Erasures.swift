@@ -77,6 +77,11 @@ public distributed actor Erasures: EntityActor {
         return revision == nil || revision == current
     }
 
+    /// Records that ``HolderBackfill`` has finished.
+    distributed func recordHoldersListed() async throws {
+        _ = try await send(.holdersListed)
+    }
+
     /// Adds a participant unless its id is taken. Returns the one with this id, or none if there are too many.
     public distributed func register(_ participant: String, owner: String) async throws -> ErasureReply {
         try await send(.register(participant, owner: owner))

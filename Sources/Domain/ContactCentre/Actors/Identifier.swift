@@ -10,7 +10,7 @@ public distributed actor Identifier: EntityActor {
 
     public init(actorSystem: TandemSystem) { self.actorSystem = actorSystem }
 
-    /// Returns the customers who have the identifier, the earliest first.
+    /// Returns the earliest customers who have the identifier, up to ``IdentifierState/lookUpLimit``.
     public distributed func holders() async throws -> [CustomerID] {
         try await send(.holders).holders
     }
@@ -30,7 +30,7 @@ public distributed actor Identifier: EntityActor {
         _ = try await send(.cancel(customer))
     }
 
-    /// Returns the holders, and the unidentified conversations that carried the identifier.
+    /// Returns all holders, and the unidentified conversations that carried the identifier.
     distributed func mentions() async throws -> IdentifierReply {
         try await send(.mentions)
     }

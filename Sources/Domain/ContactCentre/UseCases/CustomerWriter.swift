@@ -13,8 +13,10 @@ public struct CustomerWriter: Sendable {
         case taken(CustomerIdentifier, by: CustomerView)
         /// Another write that involves the external id has not finished, or a reservation got no reply.
         case unavailable(CustomerIdentifier)
-        /// Removing the identifier would take a record out of another one's legal hold.
+        /// A legal hold covers the customer, and with it everything that has the identifier.
         case carriesHold(CustomerIdentifier)
+        /// Too many customers have the identifier.
+        case crowded(CustomerIdentifier)
     }
 
     /// The time for all reservations together. It leaves the write time to commit before the first one runs out.
@@ -60,18 +62,9 @@ public struct CustomerWriter: Sendable {
     }
 
     private func requireRemovable(from old: [CustomerIdentifier], keeping new: [CustomerIdentifier]) async throws {
-        let removed = old.filter { !([$0] + $0.otherSpellings).contains(where: new.contains) }
-        do { try await requireNoHold(through: removed) } catch let error as UnreadableEntity {
-            // Without any hold it does not matter who else has an unreadable identifier.
-            guard try await LegalHolds.placed(system).isEmpty else { throw error }
-        }
-    }
-
-    private func requireNoHold(through removed: [CustomerIdentifier]) async throws {
-        guard !removed.isEmpty, let group = try await CustomerGroup(of: id, system) else { return }
-        for sharer in try await HoldCoverage(system).sharers(of: group, through: removed)
-        where !sharer.isDifferent && (sharer.group.legalHold == nil) != (group.legalHold == nil) {
-            throw Refusal.carriesHold(sharer.identifier)
+        let removed = old.first { !([$0] + $0.otherSpellings).contains(where: new.contains) }
+        if let removed, try await HoldCoverage(system).forbidsRemovingIdentifiers(of: id) {
+            throw Refusal.carriesHold(removed)
         }
     }
 
@@ -103,11 +96,16 @@ public struct CustomerWriter: Sendable {
     }
 
     /// Returns the external ids that no other record may get at the same time.
-    /// - Throws: ``Refusal/taken(_:by:)`` if another customer has one.
+    /// - Throws: ``Refusal/taken(_:by:)`` if another customer has one, or ``Refusal/crowded(_:)``.
     private func exclusiveIdentifiers(among added: [CustomerIdentifier]) async throws -> [CustomerIdentifier] {
         var exclusive: [CustomerIdentifier] = []
         for identifier in added.sorted() {
             let holders = try await system.identifier(identifier).holders()
+            if holders.count >= IdentifierState.lookUpLimit,
+                try await system.identifier(identifier).mentions().holders.count >= IdentifierState.sharerLimit
+            {
+                throw Refusal.crowded(identifier)
+            }
             if identifier.kind == .externalID, try await isFree(identifier, holders) { exclusive.append(identifier) }
         }
         return exclusive
@@ -155,7 +153,7 @@ public struct CustomerWriter: Sendable {
         var pauses = UseCaseContext.pollPauses[...]
         for identifier in added {
             while let holders = try? await system.identifier(identifier).holders(), !holders.contains(id),
-                holders.count < IdentifierState.holderLimit, let pause = pauses.popFirst()
+                holders.count < IdentifierState.lookUpLimit, let pause = pauses.popFirst()
             {
                 try? await system.sleep(for: pause)
             }

@@ -36,6 +36,11 @@ struct Threading {
                 try await system.thread(thread).begin(candidate, replacing: ended)
             }
             guard let id = context.planted == .ignoreThread ? candidate : chosen else { break }
+            do { if id != candidate { try await preserveHolds(of: id, before: work) } } catch is FormatUnavailable {
+                // The hold cannot be stored yet, so the message starts a conversation, as another customer's does.
+                ended = id
+                continue
+            }
             let reply = try await CallContext.$current.withValue(call.scoped(to: id.key)) {
                 try await system.conversation(id).continueThread(with: work, within: window)
             }
@@ -49,6 +54,15 @@ struct Threading {
             }
         }
         throw ConversationCreator.Refusal.threadContended
+    }
+
+    /// A message can give an anonymous conversation a customer, or replace its addresses.
+    private func preserveHolds(of id: ConversationID, before next: NewConversation) async throws {
+        guard let work = try await system.conversation(id).view()?.work, work.identification.customer == nil,
+            next.identification.customer != nil || work.callback != nil
+                || !next.customer.allSatisfy(work.customer.contains)
+        else { return }
+        try await HoldCoverage(system).preserve(id)
     }
 
     /// Returns how long an ended conversation can be reopened.

@@ -75,6 +75,9 @@ extension ErasureCommand {
             writer.require(.v25)
             writer.write(17 as UInt8)
             value0.encode(into: &writer)
+        case .holdersListed:
+            writer.require(.v26)
+            writer.write(18 as UInt8)
         }
     }
 
@@ -115,6 +118,7 @@ extension ErasureCommand {
         case 15: self = .askKeepingConversations(try reader.readList(limit: Erasure.customerLimit))
         case 16: self = .redactionBegan(try reader.read())
         case 17: self = .redactionCopied(try reader.read())
+        case 18: self = .holdersListed
         case let tag: throw .unknownTag("erasure command", Int(tag))
         }
     }
@@ -174,6 +178,9 @@ extension ErasureEvent {
             writer.require(.v25)
             writer.write(12 as UInt8)
             value0.encode(into: &writer)
+        case .holdersListed:
+            writer.require(.v26)
+            writer.write(13 as UInt8)
         }
     }
 
@@ -199,6 +206,7 @@ extension ErasureEvent {
         case 10: self = .conversationsKept(try reader.readVariable())
         case 11: self = .redactionBegan(try reader.read())
         case 12: self = .redactionCopied(try reader.read())
+        case 13: self = .holdersListed
         case let tag: throw .unknownTag("erasure event", Int(tag))
         }
     }
@@ -213,6 +221,7 @@ extension ErasureReply {
         if self.protectionRevision != 0 { added.insert(3) }
         if !self.keepingConversations.isEmpty { added.insert(4) }
         if self.redactions != PendingRedactions() { added.insert(5) }
+        if self.areHoldersListed != false { added.insert(6) }
         added.write(.beforeField, into: &writer)
         writer.write(self.erasures)
         writer.write(self.last != nil)
@@ -241,6 +250,10 @@ extension ErasureReply {
             writer.require(.v25)
             self.redactions.encode(into: &writer)
         }
+        if added.contains(6) {
+            writer.require(.v26)
+            writer.write(self.areHoldersListed)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -253,6 +266,7 @@ extension ErasureReply {
         self.protectionRevision = added.take(3) ? try reader.readVariable() : 0
         self.keepingConversations = added.take(4) ? try reader.readList(limit: ErasureState.pendingLimit*Erasure.customerLimit) : []
         self.redactions = added.take(5) ? try reader.read() : PendingRedactions()
+        self.areHoldersListed = added.take(6) ? try reader.readFlag() : false
         try added.finish("added field of erasure reply")
     }
 }

@@ -86,6 +86,8 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     /// Exempts the conversation from retention, or ends that.
     case protect(Bool)  // wire: tag=44 since=25
     case retain(Bool)  // wire: tag=50 since=26
+    /// Lets these customers' legal holds cover the conversation, whichever customer and addresses it has from now on.
+    case holdFor([CustomerID])  // wire: tag=52 since=26 0.limit=NewConversation.heldForLimit
     /// Performs the request if the right covers it, and otherwise replies `undecided`.
     indirect case checked(CheckedRequest, CallerRight)  // wire: tag=45 since=25
     /// Snoozes, wakes or reopens the conversation. `by` is nil if the caller may act for any agent.
@@ -116,7 +118,7 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     public var isRestore: Bool { if case .restore = self { true } else { false } }
     public var isRepeatable: Bool {
         switch self {
-        case .redact, .reportDelivery, .protect, .retain: true
+        case .redact, .reportDelivery, .protect, .retain, .holdFor: true
         default: isRead
         }
     }
@@ -168,6 +170,8 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
     public package(set) var isRetained = false  // wire: since=26
     /// Read ``basis`` instead.
     public package(set) var statedBasis: IdentityBasis?  // wire: since=26
+    /// The customers whose legal holds covered it when its link or its addresses changed. They still do.
+    public package(set) var heldFor: [CustomerID] = []  // wire: since=26 limit=Self.heldForLimit
 
     /// The agents who are never offered the conversation.
     public var allExcluded: [AgentID] { excluded + moreExcluded }
@@ -179,6 +183,8 @@ public struct NewConversation: Sendable, Equatable, WireValue {  // wire: since=
     public static let attributeLimit = 100
     /// Far above the API's limit, which concurrent requests can exceed.
     public static let taskLimit = 2_000
+    /// Beyond this, the oldest are dropped.
+    public static let heldForLimit = 100
 
     public init(
         queue: QueueID, division: String = "", media: MediaType, label: String? = nil,

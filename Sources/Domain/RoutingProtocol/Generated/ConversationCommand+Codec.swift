@@ -164,6 +164,10 @@ extension ConversationCommand {
             writer.require(.v26)
             writer.write(50 as UInt8)
             writer.write(value0)
+        case .holdFor(let value0):
+            writer.require(.v26)
+            writer.write(52 as UInt8)
+            writer.write(value0)
         case .checked(let value0, let value1):
             writer.require(.v25)
             writer.write(45 as UInt8)
@@ -274,6 +278,7 @@ extension ConversationCommand {
         case 41: self = .reportDelivery(try reader.read())
         case 44: self = .protect(try reader.readFlag())
         case 50: self = .retain(try reader.readFlag())
+        case 52: self = .holdFor(try reader.readList(limit: NewConversation.heldForLimit))
         case 45: self = .checked(try reader.read(), try reader.read())
         case 46: self = .followUp(try reader.read(), by: try reader.readOptional())
         case 47: self = .redact(try reader.read())
@@ -309,6 +314,7 @@ extension NewConversation {
         if !self.tasks.isEmpty { added.insert(8) }
         if self.isRetained != false { added.insert(9) }
         if self.statedBasis != nil { added.insert(10) }
+        if !self.heldFor.isEmpty { added.insert(11) }
         added.write(.beforeField, into: &writer)
         writer.write(self.division)
         self.media.encode(into: &writer)
@@ -369,6 +375,10 @@ extension NewConversation {
             writer.require(.v26)
             writer.write(self.statedBasis)
         }
+        if added.contains(11) {
+            writer.require(.v26)
+            writer.write(self.heldFor)
+        }
     }
 
     public init(from reader: inout ByteReader) throws(WireError) {
@@ -400,6 +410,7 @@ extension NewConversation {
         self.tasks = added.take(8) ? try reader.readList(limit: Self.taskLimit) : []
         self.isRetained = added.take(9) ? try reader.readFlag() : false
         self.statedBasis = added.take(10) ? try reader.readOptional() : nil
+        self.heldFor = added.take(11) ? try reader.readList(limit: Self.heldForLimit) : []
         try added.finish("added field of new conversation")
     }
 }

@@ -126,6 +126,9 @@ enum CallbackRoutes {
         guard let callback else { throw Problem.failure() }
         // An existing callback keeps its number.
         if view.work.callback == nil { try await claim(callback.number, in: view.work.queue, for: view.id, services) }
+        if view.work.callback != nil, view.work.identification.customer == nil {
+            try await LegalHoldRoutes.preserve(view.id, services)
+        }
         try await ConversationRoutes.perform(on: view.id, request, services) {
             try await $0.convert(to: callback, boost: queue.callback.priorityBoost)
         }

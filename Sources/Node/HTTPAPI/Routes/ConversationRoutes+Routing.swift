@@ -84,6 +84,9 @@ extension ConversationRoutes {
         if let number = number ?? carried {
             try await CallbackRoutes.claim(number, in: queue ?? before.work.queue, for: before.id, services)
         }
+        if number != nil, before.work.identification.customer == nil {
+            try await LegalHoldRoutes.preserve(before.id, services)
+        }
         let watch = EntityWatch(before.id.entity, services)
         defer { watch.end() }
         try await perform(on: before.id, request, services) { try await $0.change(change) }

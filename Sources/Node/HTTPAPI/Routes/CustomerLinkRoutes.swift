@@ -87,6 +87,9 @@ enum CustomerLinkRoutes {
                 _ = try await remove(current, of: group, from: before, request, services)
             }
         }
+        if before.work.identification.customer == nil {
+            try await LegalHoldRoutes.preserve(before.id, linkingTo: customer, services)
+        }
         if !isClaim, !request.principal.isApplications, before.work.verifiedCustomer != customer {
             try await services.accesses.note(.linked, of: [customer], by: request, services)
         }
@@ -140,6 +143,7 @@ enum CustomerLinkRoutes {
         _ customer: CustomerID, of group: CustomerGroup?, from view: ConversationView, _ request: APIRequest,
         _ services: APIServices
     ) async throws -> ConversationView {
+        try await LegalHoldRoutes.preserve(view.id, services)
         try await services.accesses.note(.unlinked, of: [customer], by: request, services)
         let held = view.work.isUnverified ? group?.whole.identifiers ?? [] : []
         let claimed = view.work.customer.filter { given in

@@ -141,8 +141,9 @@ enum CustomerRoutes {
                 throw Problem.notExecuted("\(identifier.value) cannot be reserved for the customer right now")
             case .carriesHold(let identifier):
                 throw Problem.conflict(
-                    "A legal hold covers the records that share \(identifier.value). "
-                        + "Before it can be removed, an administrator must declare them different people")
+                    "A legal hold covers the customer and all data with \(identifier.value), so that cannot be removed")
+            case .crowded(let identifier):
+                throw Problem.conflict("\(IdentifierState.sharerLimit) customers already have \(identifier.value)")
             }
         }
     }
@@ -329,6 +330,7 @@ enum CustomerRoutes {
             throw Problem.conflict(
                 "Others are merged into \(other.id): merge \(view.id) into it, or unmerge them first")
         }
+        try await LegalHoldRoutes.refuseRegrouping(view.id, other.id, isMerge: isMerge, services)
         try await services.accesses.note(isMerge ? .merged : .unmerged, of: [view.id, other.id], by: request, services)
         let customer = services.system.customer(view.id)
         switch try await isMerge ? customer.merge(other.id) : customer.unmerge(other.id) {

@@ -19,7 +19,10 @@ enum LegalHoldRoutes {
         ])
     private static let coverage = Schema.object(
         "ConversationHold",
-        [.required("active", .flag), .optional("cause", .choice(HoldCoverage.Cause.allCases.map(\.rawValue)))])
+        [
+            .required("active", .flag), .optional("cause", .choice(HoldCoverage.Cause.allCases.map(\.rawValue))),
+            .optional("isProtected", .flag, "True if a protection exempts it from retention."),
+        ])
     private static let schema = Schema.object(
         "LegalHold",
         [
@@ -56,7 +59,7 @@ enum LegalHoldRoutes {
             method: "GET", template: "\(Route.base)/conversations/{id}/legal-hold",
             summary: "Read whether a legal hold covers a conversation or work item",
             roles: CustomerRoutes.officers + [.integration],
-            answers: [.init(status: 200, note: "Protection does not count.", schema: coverage)],
+            answers: [.init(status: 200, note: "A protection is no hold.", schema: coverage)],
             handler: readConversation),
     ]
 
@@ -70,7 +73,40 @@ enum LegalHoldRoutes {
     private static func readConversation(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {
         let view = try await RedactionRoutes.conversation(request, services)
         let cause = try await HoldCoverage(services.system).cause(for: view.id)
-        return APIAnswer(200, .fields(["active": .flag(cause != nil), "cause": cause.map { .text($0.rawValue) }]))
+        return APIAnswer(
+            200,
+            .fields([
+                "active": .flag(cause != nil), "cause": cause.map { .text($0.rawValue) },
+                "isProtected": view.work.isProtected ? .flag(true) : Optional.none,
+            ]))
+    }
+
+    /// Keeps a conversation under the holds that cover it. Call it before its link or its addresses change.
+    static func preserve(
+        _ id: ConversationID, linkingTo customer: CustomerID? = nil, _ services: APIServices
+    )
+        async throws
+    {
+        do { try await HoldCoverage(services.system).preserve(id, linkingTo: customer) } catch is FormatUnavailable {
+            throw Problem.conflict("The conversation is under a legal hold, so this change needs version floor 4")
+        }
+    }
+
+    /// Throws if merging or separating the two customers would take a record out of a hold.
+    static func refuseRegrouping(
+        _ primary: CustomerID, _ other: CustomerID, isMerge: Bool, _ services: APIServices
+    ) async throws {
+        let coverage = HoldCoverage(services.system)
+        if isMerge, try await coverage.forbidsMerging(primary, with: other) {
+            throw Problem.conflict(
+                "The merge would end a legal hold on a record that one of them was declared different from, or on "
+                    + "themselves. An administrator must first withdraw that declaration")
+        }
+        if !isMerge, try await coverage.forbidsSeparating(other, from: primary) {
+            throw Problem.conflict(
+                "A legal hold covers these records through their merge. An administrator must first place a hold on "
+                    + "the merged customer, which each record then keeps")
+        }
     }
 
     /// Throws a problem that explains the hold, if one covers anything that the erasure would delete.
@@ -246,6 +282,7 @@ extension HoldCoverage.Cause {
         case .sharedIdentifier: "The customer shares an address, number or id with one who is under a legal hold"
         case .address: "The conversation has the address or number of a customer who is under a legal hold"
         case .source: "The task comes from a conversation that is under a legal hold"
+        case .earlierLink: "The conversation stays under the legal hold that covered it before its customer changed"
         }
     }
 }

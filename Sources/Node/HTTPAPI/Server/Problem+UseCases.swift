@@ -16,6 +16,7 @@ extension Problem {
         case let refusal as QueueRemoval.Refusal: self.init(refusal)
         case let refusal as QueueDrain.Refusal: self.init(refusal)
         case let interruption as QueueDrain.Interruption: self.init(interruption)
+        case let error as LegalHolds.UnlistedHolders: self = .notExecuted(error.description)
         default: return nil
         }
     }

@@ -150,6 +150,46 @@ def test_retention_spares_a_record_with_a_held_address_and_the_tasks_of_a_protec
         until_equal(statuses, [404] * 3)
 
 
+def test_retention_spares_every_record_with_a_held_address_and_a_conversation_that_was_relinked():
+    with Nodes(1, shards=2, test_clock=True, evictAfterSeconds=0, conversationDays=1, journeyDays=1) as nodes:
+        api = configure(nodes)
+        last, office = Case(api, "last"), "office@example.org"
+        held, *others = (api.post("/customers", {"name": "Clerk", "emails": [office]})["id"] for _ in range(22))
+        api.call("PATCH", last.path, {"emails": ["last@example.org", office]})
+        # The address then has fewer than 20 of its first holders.
+        for other in others[:5]:
+            api.call("PATCH", f"/customers/{other}", {"emails": []})
+        api.put(f"/customers/{held}/legal-hold", {"reason": "Case 17"})
+        mail = api.post("/conversations", {"mediaType": "email", "queue": "mail", "customer": {"email": office}})["id"]
+        api.post(f"/conversations/{mail}/end")
+        api.put(f"/conversations/{mail}/customer", {"customer": others[0]})
+        nodes.wait_until_evicted(3)
+        before = last.data()
+
+        pass_until_deleted(nodes, Case(api, "free"))
+        assert all(before) and last.data() == before
+        assert api.get(f"/conversations/{mail}")["customerId"] == others[0]
+
+        api.delete(f"/customers/{held}/legal-hold")
+        last.expect_deleted()
+        until_equal(lambda: api.request("GET", f"/conversations/{mail}").status_code, 404)
+
+
+def test_a_hold_covers_more_anonymous_conversations_than_their_number_lists():
+    with Nodes(1, shards=1) as nodes:
+        api, phone = configure(nodes), "+493012345678"
+        contact = {"mediaType": "chat", "queue": "mail", "customer": {"phone": phone}}
+        chats = {api.post("/conversations", contact)["id"] for _ in range(1_001)}
+        api.put(f"/customers/{api.post('/customers', {'phones': [phone]})['id']}/legal-hold", {"reason": "Case 17"})
+
+        listed, cursor = set(), {}
+        while cursor is not None:
+            page = api.get("/legal-holds/conversations", **cursor)
+            listed |= {item["id"] for item in page["items"]}
+            cursor = {"cursor": page["nextCursor"]} if "nextCursor" in page else None
+        assert listed == chats
+
+
 def test_a_protected_conversation_outlasts_its_journey_but_not_an_erasure():
     with Nodes(1, shards=1, test_clock=True, evictAfterSeconds=0) as nodes:
         api = configure(nodes)

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from support.api import refused
 from support.browser import assert_accessible
 from support.customers import new_number
-from support.retention import hold
+from support.retention import held_conversations, hold
 from support.waiting import until, until_equal
 
 
@@ -16,10 +16,6 @@ def ended_chat(centre, **customer):
     centre.integration.post(f"/conversations/{id}/messages", {"from": "customer", "text": "Evidence"})
     centre.integration.post(f"/conversations/{id}/end")
     return id
-
-
-def held_conversations(stack):
-    return {item["id"] for item in stack.admin.get("/legal-holds/conversations")["items"]}
 
 
 def redact(centre, conversation):
