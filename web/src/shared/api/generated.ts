@@ -752,7 +752,7 @@ export type BackupRecord = {
   customer?: string | null;
   format?: number | null;
   id: string;
-  kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript" | "workItem" | "workItemHistory" | "redaction" | "gap";
+  kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript" | "workItem" | "workItemHistory" | "redaction" | "audit" | "gap";
 };
 
 export type BackupRecordPage = {
@@ -2483,7 +2483,11 @@ export type ConversationConsentDecision = {
 
 export type ConversationConsents = { addresses: string[]; purposes: OfferedConsentPurpose[]; records: ConsentRecord[] };
 
-export type ConversationHold = { active: boolean; cause?: "customer" | "sharedIdentifier" | "address" | "source" | null };
+export type ConversationHold = {
+  active: boolean;
+  cause?: "customer" | "sharedIdentifier" | "address" | "source" | "earlierLink" | null;
+  isProtected?: boolean | null;
+};
 
 export type ConversationInput = {
   agent?: string | null;
@@ -7813,7 +7817,7 @@ export type RestoredRecord = {
   format?: number | null;
   id: string;
   keys?: string | null;
-  kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript" | "workItem" | "workItemHistory" | "redaction" | "gap";
+  kind: "document" | "ruleData" | "customer" | "journey" | "conversation" | "transcript" | "workItem" | "workItemHistory" | "redaction" | "audit" | "gap";
 };
 
 export type RetainedData = {

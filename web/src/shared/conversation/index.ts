@@ -9,6 +9,7 @@ export { TextContent } from "./content/TextContent";
 export { downloadWithToken, readStoredFile, useImageSource } from "./content/withToken";
 export { type Fact, Facts } from "./Facts";
 export { isImage, storedFileAddress, storedFileId, storedFileReference } from "./files";
+export { HoldBanner } from "./HoldBanner";
 export { JourneyList } from "./JourneyList";
 export { summariseJourney } from "./journey";
 export { MentionPicker } from "./MentionPicker";

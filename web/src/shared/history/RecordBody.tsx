@@ -7,6 +7,7 @@ import {
   Bubble,
   type BubbleProps,
   Facts,
+  HoldBanner,
   NoteForm,
   type PlacedSummary,
   placeSummaries,
@@ -31,6 +32,7 @@ export function RecordBody({ record, withNoteForm }: { record: LoadedRecord; wit
       {(data) => (
         <>
           <StaleBanner result={record} />
+          <HoldBanner id={data.conversation.id} />
           <Transcript data={data} reload={record.reload}>
             {data.hasOlder && (
               <Button size="small" busy={record.isLoadingOlder} onClick={record.showOlder}>

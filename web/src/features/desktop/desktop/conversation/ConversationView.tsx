@@ -9,7 +9,7 @@ import callbackIcon from "icons/telephone-outbound.svg";
 import { useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { hasStatus } from "../../../../shared/api";
-import { isSpoken } from "../../../../shared/conversation";
+import { HoldBanner, isSpoken } from "../../../../shared/conversation";
 import { ConversationLabels } from "../../../../shared/labels";
 import {
   Badge,
@@ -206,6 +206,7 @@ function LoadedConversation({ work }: { work: Work }) {
         <CoBrowseCommand coBrowse={coBrowse} />
         {isSpoken(data.conversation?.mediaType) && <CallSection work={work} />}
         <StatusBanner work={work} />
+        <HoldBanner id={id} flush />
         <VisitorBanner data={data} />
         <FollowUpBanner work={work} />
         <CoBrowseBanner coBrowse={coBrowse} />

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { api, hasStatus, useLoad } from "../../../../shared/api";
 import type { Explanation, InteractionDetail } from "../../../../shared/api/generated";
-import { Facts } from "../../../../shared/conversation";
+import { Facts, HoldBanner } from "../../../../shared/conversation";
 import { Recordings } from "../../../../shared/recordings";
 import { useQueryParameter } from "../../../../shared/router";
 import { NotFoundPage } from "../../../../shared/shell";
@@ -85,6 +85,7 @@ function Detail({
   };
   return (
     <div className="reports-body stack">
+      <HoldBanner id={detail.id} />
       <FigureTiles>
         {columns
           .filter(({ id }) => tiles.includes(id))

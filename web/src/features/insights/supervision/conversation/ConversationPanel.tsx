@@ -2,7 +2,7 @@ import closeIcon from "icons/x-lg.svg";
 import { useEffect, useRef } from "react";
 import { api, useLoad, usePolled } from "../../../../shared/api";
 import type { Conversation, ConversationNames, Explanation } from "../../../../shared/api/generated";
-import { isSpoken } from "../../../../shared/conversation";
+import { HoldBanner, isSpoken } from "../../../../shared/conversation";
 import { usePhone } from "../../../../shared/phone";
 import { formatList } from "../../../../shared/text";
 import { Badge, IconButton, LinkButton, mediumOf, WhenLoaded } from "../../../../shared/ui";
@@ -55,6 +55,7 @@ function Details({ conversation, onChange }: { conversation: Conversation; onCha
   return (
     <>
       <div className="live-panel-summary stack">
+        <HoldBanner id={id} />
         <p className="muted">
           {[mediumOf(mediaType).label, names?.queues[queue] ?? queue, agent].filter(Boolean).join(" · ")}
         </p>

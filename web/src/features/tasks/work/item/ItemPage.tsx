@@ -2,7 +2,7 @@ import missingIcon from "icons/slash-circle.svg";
 import { useState } from "react";
 import { api, hasStatus, usePolled, useSession } from "../../../../shared/api";
 import type { WorkItem } from "../../../../shared/api/generated";
-import { type Fact, Facts } from "../../../../shared/conversation";
+import { type Fact, Facts, HoldBanner } from "../../../../shared/conversation";
 import { OriginButton } from "../../../../shared/history";
 import { Link } from "../../../../shared/router";
 import { textFields } from "../../../../shared/text";
@@ -79,6 +79,7 @@ export function ItemPage({ id, origin }: { id: string; origin: string }) {
           {endText(item)}
         </Banner>
       )}
+      <HoldBanner id={item.id} flush />
       <Polled result={result}>
         {() => (
           <div className="tasks-item">

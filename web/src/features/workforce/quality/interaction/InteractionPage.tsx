@@ -1,6 +1,6 @@
 import { api, hasStatus, useLoad, useSession } from "../../../../shared/api";
 import type { QualityDetail } from "../../../../shared/api/generated";
-import { Facts } from "../../../../shared/conversation";
+import { Facts, HoldBanner } from "../../../../shared/conversation";
 import { Link, useQueryParameter } from "../../../../shared/router";
 import { NotFoundPage } from "../../../../shared/shell";
 import { formatDateTime, formatDuration, formatList } from "../../../../shared/text";
@@ -36,6 +36,7 @@ export function InteractionPage({ id }: { id: string }) {
         )
       }
     >
+      {interaction && <HoldBanner id={interaction.conversation} flush omitsProtection />}
       <WhenLoaded result={result}>
         {(detail) => (
           <div className="quality-interaction ui-report">
