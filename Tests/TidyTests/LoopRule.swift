@@ -20,13 +20,16 @@ enum LoopRule {
         let lines = suspects.isEmpty ? [] : file.codeLines
         return suspects.filter { index, line in
             if line.contains(/makeTimerSource|scheduleRepeated/) { return true }
-            guard line.contains(/(?:Task|Thread)\.sleep\(/) else { return line.contains(".wait(") && isOpenLoop(line) }
-            return blocks(around: index, in: lines).contains(where: isOpenLoop)
+            let heads = blocks(around: index, in: lines)
+            if line.contains(/(?:Task|Thread)\.sleep\(/) { return heads.contains(where: isOpenLoop) }
+            // A wait for a change counts only in a loop's condition, which can have a second line.
+            let condition = heads.enumerated().filter { $0.offset == 0 || $0.element.hasSuffix(",") }.map(\.element)
+            return line.contains(".wait(") && condition.contains(where: isOpenLoop)
         }.map { Finding(file.path, $0.index + 1, "periodic work needs a Loop of the Scheduler") }
     }
 
     static func ownRecurrences(in file: ProjectFile) -> [Finding] {
-        file.codeLines(mentioning: ".again(").filter { $0.line.contains(/\binterval\b/) }
+        file.codeLines(mentioning: ".again(").filter { $0.line.contains(/[. (]interval\b/) }
             .map { Finding(file.path, $0.index + 1, "declare the job with every:, and return .recur") }
     }
 
