@@ -73,7 +73,7 @@ public enum ConversationEvent: WireValue, Equatable {  // wire: since=23
     case unlinked(dropping: [String])  // wire: tag=43 since=25 dropping.limit=NewConversation.attributeLimit
     case protectionSet(Bool)  // wire: tag=44 since=25
     case retentionSet(Bool)  // wire: tag=52 since=26
-    case heldForSet([CustomerID])  // wire: tag=54 since=26 0.limit=NewConversation.heldForLimit
+    case heldForSet([CustomerID])  // wire: tag=55 since=26 0.limit=NewConversation.heldForLimit
     /// Follows `erased`, and stores its time.
     case erasureDated  // wire: tag=45 since=25
     /// A snooze began, changed or ended.

@@ -125,7 +125,7 @@ extension GoldenBytes {
         conversation event erasureDated
           2d
         conversation event heldForSet
-          360105702d7a6f65
+          370105702d7a6f65
         conversation event labelSet
           31016c
         conversation event agentsExcluded
@@ -287,7 +287,7 @@ extension GoldenBytes {
         conversation command retain
           3201
         conversation command holdFor
-          340105702d7a6f65
+          350105702d7a6f65
         conversation command checked
           2d000003616e6e
         conversation command checked (2)

@@ -165,7 +165,7 @@ extension ConversationEvent {
             writer.write(value0)
         case .heldForSet(let value0):
             writer.require(.v26)
-            writer.write(54 as UInt8)
+            writer.write(55 as UInt8)
             writer.write(value0)
         case .erasureDated:
             writer.require(.v25)
@@ -259,7 +259,7 @@ extension ConversationEvent {
         case 43: self = .unlinked(dropping: try reader.readList(limit: NewConversation.attributeLimit))
         case 44: self = .protectionSet(try reader.readFlag())
         case 52: self = .retentionSet(try reader.readFlag())
-        case 54: self = .heldForSet(try reader.readList(limit: NewConversation.heldForLimit))
+        case 55: self = .heldForSet(try reader.readList(limit: NewConversation.heldForLimit))
         case 45: self = .erasureDated
         case 46: self = .followUpSet(try reader.read())
         case 47: self = .redacted(try reader.read())

@@ -87,7 +87,7 @@ public enum ConversationCommand: EntityCommand, Equatable {  // wire: since=23
     case protect(Bool)  // wire: tag=44 since=25
     case retain(Bool)  // wire: tag=50 since=26
     /// Lets these customers' legal holds cover the conversation, whichever customer and addresses it has from now on.
-    case holdFor([CustomerID])  // wire: tag=52 since=26 0.limit=NewConversation.heldForLimit
+    case holdFor([CustomerID])  // wire: tag=53 since=26 0.limit=NewConversation.heldForLimit
     /// Performs the request if the right covers it, and otherwise replies `undecided`.
     indirect case checked(CheckedRequest, CallerRight)  // wire: tag=45 since=25
     /// Snoozes, wakes or reopens the conversation. `by` is nil if the caller may act for any agent.

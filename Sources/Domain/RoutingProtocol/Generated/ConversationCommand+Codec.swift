@@ -166,7 +166,7 @@ extension ConversationCommand {
             writer.write(value0)
         case .holdFor(let value0):
             writer.require(.v26)
-            writer.write(52 as UInt8)
+            writer.write(53 as UInt8)
             writer.write(value0)
         case .checked(let value0, let value1):
             writer.require(.v25)
@@ -278,7 +278,7 @@ extension ConversationCommand {
         case 41: self = .reportDelivery(try reader.read())
         case 44: self = .protect(try reader.readFlag())
         case 50: self = .retain(try reader.readFlag())
-        case 52: self = .holdFor(try reader.readList(limit: NewConversation.heldForLimit))
+        case 53: self = .holdFor(try reader.readList(limit: NewConversation.heldForLimit))
         case 45: self = .checked(try reader.read(), try reader.read())
         case 46: self = .followUp(try reader.read(), by: try reader.readOptional())
         case 47: self = .redact(try reader.read())
