@@ -16,8 +16,7 @@ struct Project: Sendable, CustomTestStringConvertible {
     let paths: Set<String>
 
     private init() {
-        let file = URL(filePath: #filePath).resolvingSymlinksInPath()
-        root = file.deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
+        root = URL.currentDirectory()
         var files: [ProjectFile] = []
         var paths: Set<String> = []
         let manager = FileManager.default

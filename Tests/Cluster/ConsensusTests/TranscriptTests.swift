@@ -6,8 +6,7 @@ import Testing
 ///
 /// With REWRITE_TRANSCRIPTS=1 in the environment the files are written anew; a person then reads the difference.
 @Suite struct TranscriptTests {
-    private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-        .appendingPathComponent("Transcripts")
+    private static let folder = URL.currentDirectory().appending(path: "Tests/Cluster/ConsensusTests/Transcripts")
     private static let rewrites = ProcessInfo.processInfo.environment["REWRITE_TRANSCRIPTS"] == "1"
 
     @Test func `every transcript comes out as written`() throws {

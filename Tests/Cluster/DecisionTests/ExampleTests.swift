@@ -7,7 +7,7 @@ import Testing
 /// Runs the examples in the folder `Cases`.
 @Suite struct ExampleTests {
     private func cases(_ name: String) throws -> [JSONValue] {
-        try readCases(at: URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Cases/\(name).json"))
+        try readCases(at: URL.currentDirectory().appending(path: "Tests/Cluster/DecisionTests/Cases/\(name).json"))
     }
 
     /// Runs a case, whose `problems` list a part of `pointer: detail` for each expected problem.

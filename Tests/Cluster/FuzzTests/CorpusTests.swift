@@ -5,8 +5,7 @@ import Testing
 
 /// Everything that fuzzing has kept, and a little that nobody has seen yet.
 @Suite struct CorpusTests {
-    private static let corpus = URL(filePath: #filePath).deletingLastPathComponent()
-        .appending(path: "../../Fuzz/Corpus").standardized
+    private static let corpus = URL.currentDirectory().appending(path: "Tests/Fuzz/Corpus")
 
     /// Random only with `FUZZ_SECONDS`. A finding names its seed, and `FUZZ_FROM` begins with it again.
     private static let first: UInt64 =

@@ -4,7 +4,7 @@ import Testing
 
 /// The event types in the OpenAPI document against the source, the reference page and real events.
 @Suite(.timeLimit(.minutes(5))) struct EventCatalogueTests {
-    private static let root = URL(filePath: #filePath).appending(path: "../../../..").standardized
+    private static let root = URL.currentDirectory()
 
     private static func catalogue(_ server: TestServer) async throws -> JSONValue {
         let bytes = try await TestClient(server: server).send("GET", "/api/v1/openapi.json").bytes

@@ -72,7 +72,7 @@ struct SampleCentre: Decodable {
     }
 
     private static func text(_ name: String) throws -> String {
-        let project = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../cluster-config")
+        let project = URL.currentDirectory().appending(path: "cluster-config")
         return try String(contentsOf: project.appending(path: name), encoding: .utf8)
     }
 }

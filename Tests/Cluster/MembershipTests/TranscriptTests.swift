@@ -5,8 +5,7 @@ import Testing
 ///
 /// With REWRITE_TRANSCRIPTS=1 in the environment the files are written anew; a person then reads the difference.
 @Suite struct TranscriptTests {
-    private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-        .appendingPathComponent("Transcripts")
+    private static let folder = URL.currentDirectory().appending(path: "Tests/Cluster/MembershipTests/Transcripts")
 
     private static let names: [String] =
         ((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []).filter { $0.hasSuffix(".txt") }

@@ -3,7 +3,7 @@ import NodeIO
 import Primitives
 import Testing
 
-private let root = URL(filePath: #filePath).appending(path: "../../../..").standardized
+private let root = URL.currentDirectory()
 
 @Suite struct NodeConfigurationTests {
     /// A correct text, line by line, so that a test can replace one.

@@ -73,7 +73,7 @@ import Testing
         }
         text += "        \"\"\"\n}\n"
         let name = "GoldenBytes+\(property.prefix(1).uppercased())\(property.dropFirst()).swift"
-        let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: name)
+        let file = URL.currentDirectory().appending(path: "Tests/Cluster/RoutingTests/\(name)")
         try text.write(to: file, atomically: true, encoding: .utf8)
         Issue.record("\(name) is written anew; run again without REWRITE_GOLDEN", severity: .warning)
     }
@@ -99,7 +99,7 @@ import Testing
 
     @Test(arguments: ["d226b56", "5f47f1c", "f35ec9e"])
     func `released encodings never change`(release: String) throws {
-        let tests = URL(filePath: #filePath).appending(path: "../../..").standardized
+        let tests = URL.currentDirectory().appending(path: "Tests")
         let tables = [
             "queue": GoldenBytes.queue, "agent": GoldenBytes.agent, "conversation": GoldenBytes.conversation,
             "centre": GoldenBytes.centre, "customer": GoldenBytes.customer, "workItem": GoldenBytes.workItem,

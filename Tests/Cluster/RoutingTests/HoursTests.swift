@@ -22,7 +22,7 @@ import Testing
     }
 
     @Test func `two thousand random rules recur as in dateutil, over both clock changes`() throws {
-        let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Hours/dateutil.txt")
+        let file = URL.currentDirectory().appending(path: "Tests/Cluster/RoutingTests/Hours/dateutil.txt")
         let lines = try String(contentsOf: file, encoding: .utf8).split(separator: "\n")
         #expect(lines.count == 2_000)
         for line in lines {
@@ -59,7 +59,7 @@ import Testing
     }
 
     @Test func `numbered weeks recur as in dateutil`() throws {
-        let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Hours/dateutil-weeks.txt")
+        let file = URL.currentDirectory().appending(path: "Tests/Cluster/RoutingTests/Hours/dateutil-weeks.txt")
         let lines = try String(contentsOf: file, encoding: .utf8).split(separator: "\n")
         #expect(lines.count == 300)
         for line in lines {

@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct WorkItemTests {
     @Test func `the scenarios have the stated results`() throws {
-        let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "WorkItems/scenarios.txt")
+        let file = URL.currentDirectory().appending(path: "Tests/Cluster/RoutingTests/WorkItems/scenarios.txt")
         let lines = try String(contentsOf: file, encoding: .utf8).split(separator: "\n")
         for line in lines where !line.hasPrefix("#") {
             var (world, seen) = (try WorkItemWorld(), 0)

@@ -12,7 +12,7 @@ enum ScenarioFiles {
     }
 
     static let all: [File] = {
-        let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Scenarios")
+        let folder = URL.currentDirectory().appending(path: "Tests/Cluster/ScenarioTests/Scenarios")
         let files = (try? FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil)) ?? []
         return files.filter { $0.pathExtension == "json" }.sorted { $0.path < $1.path }.compactMap { file in
             guard let data = try? Data(contentsOf: file) else { return nil }

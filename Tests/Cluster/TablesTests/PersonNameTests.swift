@@ -10,8 +10,8 @@ import Testing
     }
 
     @Test func `a name is read as the web app reads it`() throws {
-        let file = URL(filePath: #filePath).appending(path: "../../../../web/src/shared/text/tests/personNames.json")
-        for example in try JSONDecoder().decode([Example].self, from: Data(contentsOf: file.standardized)) {
+        let file = URL.currentDirectory().appending(path: "web/src/shared/text/tests/personNames.json")
+        for example in try JSONDecoder().decode([Example].self, from: Data(contentsOf: file)) {
             let name = PersonName(example.text)
             #expect([name.full, name.first] == [example.full, example.first], "\(example.text)")
         }

@@ -7,7 +7,7 @@ import TextFiles
 /// Reads the files that `Workbooks/write.py` makes.
 @Suite struct WorkbookTests {
     private func path(_ name: String) -> String {
-        URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Workbooks/\(name).xlsx").path
+        URL.currentDirectory().appending(path: "Tests/Cluster/TablesTests/Workbooks/\(name).xlsx").path
     }
 
     private func open(_ name: String, _ options: TableOptions = .init(), limits: TableLimits = .init()) throws -> Table

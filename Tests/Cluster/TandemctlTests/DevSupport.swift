@@ -1,7 +1,7 @@
 import Foundation
 import OperatorCommands
 
-let clusterConfig = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../cluster-config")
+let clusterConfig = URL.currentDirectory().appending(path: "cluster-config")
 
 /// Returns the message with which `body` fails, or "" if it succeeds.
 func failure(_ body: () throws -> some Any) -> String {

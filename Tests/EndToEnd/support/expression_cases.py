@@ -5,7 +5,7 @@ import os
 import subprocess
 import tempfile
 
-from support.processes import PROGRAMS
+from support.processes import PROGRAMS, ROOT
 
 BUNDLE = PROGRAMS / "tandemPackageTests.xctest"
 
@@ -18,7 +18,8 @@ def disagreements(cases: list[Case]) -> list[str]:
         file.writelines(json.dumps(case) + "\n" for case in cases)
         file.flush()
         command = [str(BUNDLE), "--testing-library", "swift-testing", "--filter", "ExpressionCaseTests"]
-        run = subprocess.run(command, env=os.environ | {"EXPRESSION_CASES": file.name}, capture_output=True, text=True)
+        variables = os.environ | {"EXPRESSION_CASES": file.name}
+        run = subprocess.run(command, cwd=ROOT, env=variables, capture_output=True, text=True)
     output = run.stdout + run.stderr
     found = [line for line in output.splitlines() if "} gave " in line]
     assert found or (run.returncode == 0 and file.name in output), output

@@ -9,7 +9,7 @@ import YAMLDocuments
 /// - `findings`: the start of each expected finding, as `code pointer detail`.
 /// - `failures`: the expected failures of its tests.
 struct FlowCase {
-    static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent("Cases")
+    static let folder = URL.currentDirectory().appending(path: "Tests/Apps/AutomationTests/FlowEngine/Cases")
     static let now = Date(timeIntervalSince1970: 1_800_000_000)
     private static let types = JSONSchema(Flow.schema)
 

@@ -5,7 +5,7 @@ import Testing
 
 /// Runs files of cases, in the format that README.md describes.
 struct ExpressionCaseTests {
-    private static let folder = URL(filePath: #filePath).deletingLastPathComponent().path
+    private static let folder = URL.currentDirectory().appending(path: "Tests/Apps/LibrariesTests/Expressions").path
     private static let files =
         ProcessInfo.processInfo.environment["EXPRESSION_CASES"].map { [$0] }
         ?? ["expressions", "templates"].map { "\(folder)/Cases/\($0).jsonl" }

@@ -22,7 +22,7 @@ struct SaidCaseTests {
         "others",
     ])
     func `each text has its reading`(table: String) throws {
-        let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Cases/\(table).txt")
+        let file = URL.currentDirectory().appending(path: "Tests/Apps/LibrariesTests/SaidValues/Cases/\(table).txt")
         var kind = SaidKind.number
         var offered: [String] = []
         var language = "en"

@@ -15,9 +15,7 @@ final class ProcessCluster {
         let complaints: String
     }
 
-    private static let project = (0..<5).reduce(URL(filePath: #filePath).resolvingSymlinksInPath()) { path, _ in
-        path.deletingLastPathComponent()
-    }
+    private static let project = URL.currentDirectory()
     private static let readyLimit = Duration.seconds(30)
     private static let pause = Duration.milliseconds(50)
 
