@@ -13,10 +13,12 @@ COMPILER = """#!/bin/bash
 [ "$1" = --version ] && exec echo "Swift ${SWIFT_VERSION:-6.3}"
 echo "$PWD ${*: -1}" >>"$OUTSIDE/compiled"
 ! grep -q 'syntax error' Sources/main.swift || exit 1
-mkdir -p $3/release $3/checkouts/library
-touch $3/checkouts/library/LICENSE
+[ -z "${EDIT:-}" ] || echo "$EDIT" >Sources/edited.swift
+mkdir -p $3/$(uname -m)-unknown-linux-gnu/release $3/checkouts/library
+ln -sfn $(uname -m)-unknown-linux-gnu/release $3/release
+touch $3/checkouts/library/LICENSE $3/build.db
 [ "${*: -1}" = Programs ] && names='tandem-node tandem-apps tandemctl tandem-lab' || names=tandemPackageTests.xctest
-for name in $names; do cp Sources/main.swift $3/release/$name; done
+for name in $names; do cp --remove-destination Sources/main.swift $3/release/$name; done
 """
 # Each part runs a shell script of the project, which gets the path of its report.
 PARTS = """
@@ -46,10 +48,11 @@ class SmallProject:
     def create(cls, folder):
         project = cls(folder / "clone", folder)
         shutil.copytree(ROOT / "Scripts/testing", project.root / "Scripts/testing")
-        for name in "Scripts/test", "Scripts/build", "Scripts/build-cache", "Scripts/build-progress", ".gitignore":
-            shutil.copy(ROOT / name, project.root / name)
+        for name in "test", "build", "build-cache", "build-progress", "quick-frontend", "../.gitignore":
+            shutil.copy(ROOT / "Scripts" / name, project.root / "Scripts" / name)
         project.write("Scripts/testing/parts.py", (ROOT / "Scripts/testing/parts.py").read_text() + PARTS)
         project.write("../bin/swift", COMPILER)
+        project.write("../bin/swiftc", '#!/bin/sh\necho \'"runtimeResourcePath": "/usr/lib/swift"\'')
         project.write("Sources/main.swift", "right")
         project.add_part("first")
         project.git("init", "--quiet", "--initial-branch=main")

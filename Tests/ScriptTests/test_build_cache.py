@@ -1,19 +1,21 @@
-"""Optimized programs are built once for each version of their inputs, in one folder outside the clone."""
+"""Programs and test bundles are built once for each version of their inputs."""
 
 import pytest
 
 
-def programs(project):
-    return (project.root / ".build/release/tandem-apps").read_text()
+def programs(project, folder=".build"):
+    return (project.root / folder / "release/tandem-apps").read_text()
+
+
+def stored(project):
+    return [line.split("/")[-2] for line in project.run("Scripts/build-cache") if line.startswith("stored")]
 
 
 def test_a_fresh_clone_takes_the_programs_and_their_licences_from_the_cache(project):
-    project.run("Scripts/build-cache", "--is-warm", status=1)
     project.run("Scripts/build", "programs")
     assert project.take("compiled") == [f"{project.outside}/cache/tree Programs"]
 
     fresh = project.fresh_clone()
-    fresh.run("Scripts/build-cache", "--is-warm")
     fresh.run("Scripts/build", "programs")
     assert fresh.take("compiled") == []
     assert programs(fresh) == "right"
@@ -53,4 +55,36 @@ def test_a_failed_build_fails_again_and_stores_nothing(project, part):
     project.write("Sources/main.swift", "syntax error")
     for _ in range(2):
         project.run("Scripts/build", part, status=1)
-    project.run("Scripts/build-cache", "--is-warm", status=1)
+    assert stored(project) == []
+
+
+def test_a_fresh_clone_takes_the_quick_build_of_another_until_a_swift_test_changes(project):
+    project.run("Scripts/build", "--quick", "programs", "tests")
+    assert project.take("compiled") == [f"{project.root} Programs", f"{project.root} tandemPackageTests"]
+    fresh = project.fresh_clone()
+    # The first clone goes on, which must not change the stored files.
+    project.write("Sources/main.swift", "other")
+    project.run("Scripts/build", "--quick", "programs")
+    project.take("compiled")
+
+    for name in "docs/page.md", "Tests/EndToEnd/test_new.py", "Tests/Cluster/Cases/new.json":
+        fresh.write(name, "new")
+    fresh.run("Scripts/build", "--quick", "servers", "programs", "tests")
+    assert fresh.take("compiled") == []
+    assert (fresh.root / ".build-quick/release/tandemPackageTests.xctest").read_text() == "right"
+
+    fresh.write("Tests/Apps/New.swift", "new")
+    fresh.run("Scripts/build", "--quick", "programs", "tests")
+    assert fresh.take("compiled") == [f"{fresh.root} tandemPackageTests"]
+    assert programs(fresh, ".build-quick") == "right"
+
+
+def test_a_quick_build_is_not_stored_if_a_source_changed_meanwhile(project):
+    project.run("Scripts/build", "--quick", "programs", EDIT="new")
+    assert not list(project.outside.glob("cache/store/*/*"))
+
+
+def test_a_quick_build_needs_no_cache(project):
+    project.write("../cache", "a file")
+    project.run("Scripts/build", "--quick", "programs")
+    assert programs(project, ".build-quick") == "right"
