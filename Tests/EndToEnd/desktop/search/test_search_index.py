@@ -7,6 +7,7 @@ from support.feed import pausing, sql
 from support.fixtures import own_stack
 from support.report_api import days_before, figures, report
 from support.retention import advance_days, count, hold, run_job
+from support.settling import settle
 from support.waiting import until, until_equal
 
 stack = own_stack(test_clock=True)
@@ -48,11 +49,13 @@ def test_messages_that_an_earlier_release_dropped_leave_the_index_by_an_erasure_
     centre.admin.put(f"/conversations/{erased}/customer", {"customer": customer})
     for id in ids:
         centre.admin.post(f"/conversations/{id}/end")
-    until_equal(lambda: set(found(centre.admin, state="ended")), set(ids))
+    settle(stack)
+    until_equal(lambda: (set(found(centre.admin, state="ended")), count(stack, "search_queue")), (set(ids), 0))
     # The entries now have a message that the cluster lacks, as `journeyMiB` left them.
     sql(
         stack,
-        f"""UPDATE search_conversations entry SET passages = copy.passages, words = copy.words, terms = copy.terms
+        f"""UPDATE search_conversations entry
+        SET passages = copy.passages, words = copy.words, terms = entry.terms || copy.terms
         FROM search_conversations copy
         WHERE copy.conversation = '{whole}' AND entry.conversation IN ('{erased}', '{other}')""",
     )
