@@ -6,22 +6,22 @@ from collections.abc import Sequence
 
 from testing.ledger import ModuleTimes
 
-# Processor seconds on the optimized build, for all modules of an area together.
+# Processor seconds on the optimized build, for all modules of an area. Together they are 80 minutes of two cores.
 BUDGETS = {
-    "automation": 1000,
-    "channels": 1000,
-    "cluster": 1000,
-    "colleagues": 1000,
-    "core": 1000,
-    "desktop": 1000,
-    "insights": 1000,
-    "outbound": 1000,
-    "phone": 1000,
-    "tasks": 1000,
-    "tools": 1000,
-    "upgrade": 1000,
-    "website": 1000,
-    "workforce": 1000,
+    "automation": 1150,
+    "channels": 1200,
+    "cluster": 400,
+    "colleagues": 350,
+    "core": 1600,
+    "desktop": 950,
+    "insights": 450,
+    "outbound": 500,
+    "phone": 950,
+    "tasks": 350,
+    "tools": 300,
+    "upgrade": 100,
+    "website": 650,
+    "workforce": 650,
 }
 
 CORES = len(os.sched_getaffinity(0))

@@ -133,7 +133,7 @@ def chaos_parts() -> Iterator[Part]:
     yield Part("chaos-kills", kills, [PROGRAMS], [CHAOS])
     yield Part("chaos-nemeses", nemeses, [steps.setup("chaos"), PROGRAMS], [CHAOS])
     yield Part("chaos-upgrade", upgrade, [PROGRAMS, OLD_PROGRAMS], [CHAOS])
-    yield Part("fuzz-api", in_order(Step("Fuzz the API", ["Scripts/api-fuzz", "60"])), [TOOLS, PROGRAMS, WEB], reads)
+    yield Part("fuzz-api", in_order(Step("Fuzz the API", ["Scripts/api-fuzz", "180"])), [TOOLS, PROGRAMS, WEB], reads)
     yield centre("centre-short", "--short")
     yield centre("centre-asynchronous", "--short --asynchronous | grep '^[1-9].* lost$'")
     yield centre("centre-upgrade", "--upgrade", OLD_PROGRAMS)

@@ -14,22 +14,27 @@ USE_CASES = r"[A-Z]{2}\d\d/"
 # The parts that are split off an area, by the start of the path in its folder. The first match counts. All other
 # modules of an area are in the part that has its name.
 SPLITS = {
-    "automation": {"use-cases": USE_CASES, "bots": "bot|knowledge/|models/"},
-    "channels": {"use-cases": USE_CASES, "mail": "mail/"},
+    "automation": {"use-cases": USE_CASES, "bots": "bot", "knowledge": "knowledge/|models/"},
+    "channels": {"use-cases": USE_CASES, "mail": "mail/", "adapters": "channels/"},
+    "cluster": {"cases": "cases/|history/"},
     "colleagues": {"use-cases": USE_CASES},
     "core": {
         "apps-a-l": "apps/test_[a-l]",
         "apps-m-z": "apps/",
         "accounts": "accounts/|administration/|people/",
+        "upkeep": "monitoring/|retention/",
         "screens": "finding/|import|languages/|push/|shell/",
     },
     "desktop": {
-        "customers": "customers/|history/|search/|sensitive/",
+        "customers": "customers/|history/",
+        "search": "search/|sensitive/",
         "assist": f"{USE_CASES}|assist/|guidance/|macros/",
     },
+    "insights": {"reports": "exports/|reporting/"},
     "outbound": {"use-cases": USE_CASES, "dialer": "outbound/test_dial"},
     "phone": {
         "services": "OP04/",
+        "payments": "CE08/",
         "use-cases": USE_CASES,
         "machines-a-p": "machines/test_[a-p]",
         "machines-q-z": "machines/",
