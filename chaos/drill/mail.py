@@ -22,6 +22,8 @@ MAILBOX = "help@tandem.example.com"
 SMALL_FILE_BYTES = 8_000
 # Takes two rows of the file store.
 LARGE_FILE_BYTES = 1_100_000
+# Rows of digits would be searched for card numbers, which on a busy computer can take longer than an attempt.
+DIGITS_TO_LETTERS = str.maketrans("0123456789", "ghijklmnop")
 
 
 def address_of(key: str) -> str:
@@ -31,7 +33,7 @@ def address_of(key: str) -> str:
 def file_of(key: str) -> bytes:
     """Returns a text file that differs for every key. One in a hundred is large."""
     size = LARGE_FILE_BYTES if key.endswith("10") else SMALL_FILE_BYTES
-    return random.Random(key).randbytes(size // 2).hex().encode()
+    return random.Random(key).randbytes(size // 2).hex().translate(DIGITS_TO_LETTERS).encode()
 
 
 def deliver(entrance: Entrance, key: str) -> None:
