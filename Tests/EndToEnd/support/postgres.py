@@ -79,6 +79,14 @@ class Postgres:
         command = ["psql", self.url, "-qAt", "-v", "ON_ERROR_STOP=1", *(f"--command={text}" for text in statements)]
         return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
 
+    def offer_tls(self, certificate: Path, key: Path) -> None:
+        for source, name in ((certificate, "server.crt"), (key, "server.key")):
+            copy = shutil.copy(source, self._directory / "data" / name)
+            if self._user:
+                shutil.chown(copy, self._user)
+        self.execute("ALTER SYSTEM SET ssl = on", "SELECT pg_reload_conf()")
+        until_equal(lambda: self.execute("SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()"), "t")
+
     def stop_replicating_to(self, standby: "Postgres") -> None:
         """Lets the standby catch up, and then lose all later writes."""
         position = self.execute("SELECT pg_current_wal_lsn()")
