@@ -91,7 +91,8 @@ def test_a_failed_reply_gives_way_to_the_next_and_a_late_receipt_restores_it(cen
     times = [datetime.fromisoformat(each["time"]) for each in ann.api.get(messages)["items"]]
 
     def report_delivery(number, state, response):
-        centre.integration.post(f"{messages}/{number}/delivery", {"state": state})
+        reason = {"reason": "Refused"} if state == "failed" else {}
+        centre.integration.post(f"{messages}/{number}/delivery", {"state": state} | reason)
         seconds = (times[response - 1] - times[0]).total_seconds() if response else 0
         wait_for_totals(sue, "agents", responses=bool(response), responseSeconds=pytest.approx(seconds, abs=0.002))
 
