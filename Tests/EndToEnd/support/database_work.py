@@ -35,11 +35,11 @@ class Tap:
 
 
 @contextlib.contextmanager
-def tapped(stack: Stack) -> Iterator[Tap]:
+def tapped(stack: Stack, **settings: Json) -> Iterator[Tap]:
     folder = unquote(urlsplit(database_url(stack)).netloc.split("@")[1].removesuffix(":5432"))
     with Relay(Path(folder, ".s.PGSQL.5432")) as relay:
         database = {"url": f"postgresql://tandem@127.0.0.1:{relay.port}/postgres"}
-        with Instance(stack, database=database) as instance:
+        with Instance(stack, database=database, **settings) as instance:
             yield Tap(relay, Api(instance.url, stack.token("admin")))
 
 

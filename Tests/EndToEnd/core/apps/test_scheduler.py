@@ -3,14 +3,13 @@
 import json
 import threading
 
-from support.api import Api, refused
+from support.api import refused
+from support.database_work import tapped
 from support.feed import sql, stalled, wait_for_consumers
 from support.fixtures import own_stack
-from support.instance import Instance
 from support.receiver import Reply
 from support.report_api import report
 from support.settling import settle, try_settling
-from support.statements import Statements
 from support.waiting import until, until_equal
 
 stack = own_stack(test_clock=True)
@@ -56,11 +55,10 @@ def test_only_an_administrator_settles_and_only_for_a_limited_time(stack):
 
 def test_an_instance_signals_a_job_that_it_does_not_run(stack, centre):
     kind = "telephony.releaseUser"
-    log = stack.directory / "apps/postgres/postgres.log"
     user = centre.user("Ann Lee", ["supervisor"])
-    with Instance(stack, parts=["dataActions"]) as other, Statements(stack):
-        Api(other.url, stack.token("admin")).delete(f"/users/{user.id}")
-        until(lambda: f"jobs/{kind}" in log.read_text().replace("\\/", "/"), "the signal")
+    with tapped(stack, parts=["dataActions"]) as other:
+        other.admin.delete(f"/users/{user.id}")
+        until(lambda: other.written(f"jobs/{kind}"), "the signal")
         settle(stack)
         assert sql(stack, f"SELECT key FROM jobs WHERE kind = '{kind}'") == []
     wait_for_consumers(stack.admin)
