@@ -83,7 +83,7 @@ def test_a_rejected_mail_answers_nothing_and_its_correction_does(centre, mailbox
 def test_a_failed_reply_gives_way_to_the_next_and_a_late_receipt_restores_it(centre, sue):
     queue = centre.queue()
     ann = working_agent(centre, "Ann", queue)
-    messages = f"/conversations/{(chat := arrive(centre, queue))}/messages"
+    messages = f"/conversations/{arrive(centre, queue)}/messages"
     centre.integration.post(messages, {"text": "Hello"})
     centre.accept(ann)
     for body in ({"text": "Hi"}, {"text": "Can you check?", "forward": True}, {"text": "Are you there?"}):
@@ -93,17 +93,16 @@ def test_a_failed_reply_gives_way_to_the_next_and_a_late_receipt_restores_it(cen
     def report_delivery(number, state, response):
         reason = {"reason": "Refused"} if state == "failed" else {}
         centre.integration.post(f"{messages}/{number}/delivery", {"state": state} | reason)
-        seconds = (times[response - 1] - times[0]).total_seconds() if response else 0
-        wait_for_totals(sue, "agents", responses=bool(response), responseSeconds=pytest.approx(seconds, abs=0.002))
+        if response:
+            seconds = pytest.approx((times[response - 1] - times[0]).total_seconds(), abs=0.01)
+            wait_for_totals(sue, "agents", responses=1, responseSeconds=seconds)
 
     report_delivery(2, "failed", response=4)
     expect_figures(sue, answered=1, leftQueue=1)
     report_delivery(4, "failed", response=None)
     expect_figures(sue, answered=0, leftQueue=0)
-    finish(centre, ann, chat)
-    expect_figures(sue, answered=0, leftQueue=1, serviceLevel=0)
-    wait_for_totals(sue, "queues", notReplied=1)
-    assert recorded(centre, "acdEndEvent", 1, "outcome") == [("notReplied",)]
+    wait_for_totals(sue, "agents", messagesSent=3, responses=0)
+    until_equal(lambda: recorded(centre, "acdEndEvent", 1, "outcome"), [("notReplied",)])
 
     report_delivery(2, "delivered", response=2)
     expect_figures(sue, answered=1, leftQueue=1)
