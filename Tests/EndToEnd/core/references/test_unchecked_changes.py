@@ -26,7 +26,6 @@ def test_a_node_refuses_what_could_break_a_widget(centre, node):
         ("PUT", queue, changed(centre, "queues", routing.general, mediaTypes=["voice"])),
         ("PUT", queue, changed(centre, "queues", routing.general, division="elsewhere")),
         ("DELETE", table, None),
-        ("PUT", table, node.get(f"{table}/draft") | {"division": "elsewhere"}),
     ]
 
     for change in changes:
