@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any, Self
 
-from axe_playwright_python.sync_playwright import Axe
+from axe_playwright_python.base import AXE_SCRIPT, AxeResults
 from playwright.sync_api import (
     Browser,
     BrowserContext,
@@ -66,8 +66,11 @@ def chromium(*arguments: str) -> Iterator[Browser]:
 
 def assert_accessible(page: Page) -> None:
     """Fails if axe finds a violation of WCAG 2.2 AA in the page as it is now, open shadow roots included."""
-    options = {"runOnly": {"type": "tag", "values": WCAG_22_AA}, "resultTypes": ["violations"]}
-    results = Axe().run(page, options=options)
+    if page.evaluate("() => !window.axe"):
+        page.evaluate(f"() => {{ {AXE_SCRIPT}\n}}")
+    # Frames do not have axe, and it would wait half a second for each.
+    options = {"runOnly": {"type": "tag", "values": WCAG_22_AA}, "resultTypes": ["violations"], "iframes": False}
+    results = AxeResults({"violations": page.evaluate("async (all) => (await axe.run(all)).violations", options)})
     assert results.violations_count == 0, results.generate_report()
 
 

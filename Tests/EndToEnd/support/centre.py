@@ -7,6 +7,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Self
 
+import httpx
+
 from support.api import Api, Json
 from support.sockets import EventSocket
 from support.stack import Stack
@@ -16,6 +18,11 @@ from support.waiting import until, until_equal
 
 # Offers ring for so long that a slow machine never lets one time out. Tests of the timeout move the clock.
 ALERT_SECONDS = {"chat": 600, "message": 600, "email": 600, "social": 600, "workitem": 600}
+# Documents of these kinds poll or retry. Each `Provider` deletes its own account.
+RUNNING_KINDS = {
+    *("campaigns", "webhooks", "triggers", "live-alert-rules", "report-alerts", "predictive-queues"),
+    *("knowledge-websites", "crm-connectors", "case-systems", "carrier-accounts", "phone-systems"),
+}
 
 
 @dataclass
@@ -60,12 +67,22 @@ class Centre:
         self.admin = Api(self.url, stack.token("admin"))
         self.integration = Api(self.url, stack.token("integration", subject=self.division, divisions=[self.division]))
         self._cleanup = contextlib.ExitStack()
+        stack.centre_count += 1
+        if stack.is_shared:
+            self.admin.http.event_hooks["response"].append(self._delete_later)
 
     def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *_: object) -> None:
         self._cleanup.close()
+
+    def _delete_later(self, response: httpx.Response) -> None:
+        """Deletes a new running document at the end, unless another still refers to it."""
+        path = response.request.url.path.removeprefix("/api/v1")
+        kind, _, id = path[1:].partition("/")
+        if (response.request.method, response.status_code) == ("PUT", 201) and kind in RUNNING_KINDS and "/" not in id:
+            self._cleanup.callback(self.stack.admin.request, "DELETE", path)
 
     def id(self, name: str) -> str:
         return f"{self.division}-{re.sub('[^a-z0-9]+', '-', name.lower()).strip('-')}"[:64]

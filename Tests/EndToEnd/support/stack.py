@@ -63,6 +63,9 @@ class Stack:
         self.users: list[User] = []
         # The addresses of further instances of the applications, whose clocks `advance` moves too.
         self.instance_urls: list[str] = []
+        # Whether other modules use the stack later, so that each `Centre` must stop what it has started.
+        self.is_shared = False
+        self.centre_count = 0
         self.has_test_clock = test_clock
         self._options = ["--nodes", str(nodes), *["--test-clock"] * test_clock, *["--sample"] * sample]
         self._options += ["--mail-port", str(self.smtp_port)]

@@ -35,7 +35,8 @@ def test_a_sign_out_costs_no_statement_for_the_other_sessions(stack, centre):
 def test_a_shift_signs_in_at_once_from_one_address(centre):
     password = "hashed at the full cost"
     users = [centre.user(f"Clerk {number}", ["supervisor"], password=password) for number in range(15)] * 10
-    office = Api(centre.url)
+    users[0].password = password
+    office = users[0].api
 
     def sign_in(user):
         return office.request("POST", "/session", {"username": user.username, "password": password}).status_code

@@ -1,0 +1,27 @@
+"""The parts of `support` whose failure no other test would notice."""
+
+import pytest
+
+from support.api import refused
+from support.browser import assert_accessible
+from support.centre import Centre
+from support.receiver import new_secret
+
+
+def test_a_centre_deletes_its_running_documents_from_a_shared_stack(stack, site):
+    with Centre(stack, site.origin) as centre:
+        fields = {"url": site.origin, "secret": new_secret(), "eventTypes": ["conversation.ended"]}
+        webhook = centre.create("webhooks", "CRM", division=centre.division, **fields)
+
+    refused(stack.admin.request("GET", f"/webhooks/{webhook}"), 404)
+
+
+def test_each_scan_of_a_page_finds_its_present_violations(people):
+    page = people.anonymous()
+    page.set_content('<html lang="en"><title>Shop</title><main>Tents</main></html>')
+    assert_accessible(page)
+
+    page.evaluate("document.body.append(document.createElement('input'))")
+
+    with pytest.raises(AssertionError, match="label"):
+        assert_accessible(page)
