@@ -191,8 +191,7 @@ class Calls:
         """Places a call that the agent answers. Returns the call and its conversation once both hear each other."""
         call = self.call(number, **options)
         conversation = agent.answer()
-        call.wait_hears({agent.phone.tone})
-        agent.phone.wait_hears({Tone.CALLER})
+        tones.wait_all_hear((call, {agent.phone.tone}), (agent.phone, {Tone.CALLER}))
         return call, conversation
 
     def wait_queued(self, call):

@@ -111,6 +111,14 @@ def _probe(frequency):
 
 
 def _has_tone(block, frequency):
+    return _has_tone_in_bytes(block.tobytes(), frequency)
+
+
+@functools.lru_cache(maxsize=16_384)
+def _has_tone_in_bytes(content, frequency):
+    """Remembers its results, because a wait analyses the same audio at each poll, and silence repeats."""
+    block = array("h", content)
+
     def amplitude(at):
         return abs(sum(map(operator.mul, block, _probe(at))))
 
@@ -182,10 +190,20 @@ class Listener:
 
     def hears(self):
         """Listens for 0.4 s and returns the tones in that time."""
-        start = self.mark()
-        time.sleep(LISTENING_SECONDS)
-        return tones_in(self.audio(start))
+        return heard_by(self)[0]
 
     def wait_hears(self, tones, seconds=TIMEOUT_SECONDS):
         """Waits until the party hears exactly these tones."""
         until_equal(self.hears, set(tones), seconds)
+
+
+def heard_by(*parties):
+    """Listens to all parties for the same 0.4 s, and returns the tones of each."""
+    starts = [party.mark() for party in parties]
+    time.sleep(LISTENING_SECONDS)
+    return [tones_in(party.audio(start)) for party, start in zip(parties, starts, strict=True)]
+
+
+def wait_all_hear(*expected):
+    """Takes pairs of a party and its tones, and waits until all hear exactly these at the same time."""
+    until_equal(lambda: heard_by(*(party for party, _ in expected)), [set(tones) for _, tones in expected])

@@ -28,8 +28,9 @@ def test_CE18_check_1_the_agents_level_must_lie_between_minimum_and_maximum(cent
     desktop = go_on_queue(people, centre.agent("Ann Lee", queue, skills=[{"skill": sales, "proficiency": 3}]))
 
     # The two chats that the agent must not get are older, so they would be offered first.
-    for label in levels:
-        write_first_message(people, deployment, "Which tent do you recommend?", topic=label)
+    for topic in ("expert", "beginner"):
+        centre.visitor(deployment, topic=topic).say("Which tent do you recommend?")
+    write_first_message(people, deployment, "Which tent do you recommend?", topic="Regular")
     expert, beginner, regular = centre.conversations(queue, 3)
 
     assert desktop.accept_offer("Regular") == regular
@@ -61,13 +62,15 @@ def test_CE18_check_6_with_a_utilization_of_two_the_third_chat_waits(centre, peo
     deployment = centre.deployment(queue, askName=True)
     desktop = go_on_queue(people, centre.agent("Ann Lee", queue, utilization={"media": {"chat": {"maximum": 2}}}))
 
-    widgets = [write_first_message(people, deployment, "Hello", name=name) for name in ("Uma", "Vic", "Wes")]
+    for name in ("Uma", "Vic"):
+        centre.visitor(deployment, name=name).say("Hello")
+    widget = write_first_message(people, deployment, "Hello", name="Wes")
     first, second, third = centre.conversations(queue, 3)
 
     assert [desktop.accept_offer("Uma"), desktop.accept_offer("Vic")] == [first, second]
     expect(desktop.work).to_have_count(2)
     expect(desktop.offers).to_have_count(0)
-    expect(widgets[2].status).to_contain_text("You are next in the queue")
+    expect(widget.status).to_contain_text("You are next in the queue")
     assert_waits_without_an_offer(centre, third)
 
     desktop.end()
@@ -80,7 +83,7 @@ def test_CE18_check_7_a_chat_with_higher_priority_is_offered_before_an_older_ema
     one_at_a_time = {medium: {"maximum": 1, "mayBeInterruptedBy": []} for medium in ("chat", "email")}
     ann = centre.agent("Ann Lee", queue, utilization={"media": one_at_a_time})
     email = centre.integration.post("/conversations", {"mediaType": "email", "queue": queue})["id"]
-    write_first_message(people, centre.deployment(queue), "Hello")
+    centre.visitor(centre.deployment(queue)).say("Hello")
     _, chat = centre.conversations(queue, 2)
     assert_waits_without_an_offer(centre, chat)
 
