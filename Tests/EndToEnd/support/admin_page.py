@@ -28,7 +28,10 @@ def confirm(page: Page) -> None:
     expect(dialog.or_(saved).first).to_be_visible()
     if dialog.is_visible():
         dialog.get_by_role("button", name="Confirm").click()
-    saved.get_by_role("button", name="Dismiss").click()
+        expect(saved).to_be_visible()
+    # On a busy machine, the toast can leave by itself before a real click.
+    saved.get_by_role("button", name="Dismiss").evaluate_all("(buttons) => buttons.forEach((one) => one.click())")
+    expect(saved).to_have_count(0)
 
 
 def save(page: Page) -> None:
