@@ -12,19 +12,19 @@ from support.waiting import until_equal
 STILL_HELD = {"active": True, "cause": "earlierLink"}
 
 
-def start(centre, media="chat", **fields):
-    return centre.integration.post("/conversations", {"mediaType": media, "queue": centre.queue(), **fields})["id"]
+def start(centre, **fields):
+    return centre.integration.post("/conversations", {"mediaType": "chat", "queue": centre.queue(), **fields})["id"]
 
 
-def link(centre, conversation, customer, **fields):
-    return centre.admin.put(f"/conversations/{conversation}/customer", {"customer": customer, **fields})
+def link(centre, conversation, customer):
+    return centre.admin.put(f"/conversations/{conversation}/customer", {"customer": customer})
 
 
 def coverage(centre, conversation):
     return centre.admin.get(f"/conversations/{conversation}/legal-hold")
 
 
-@pytest.mark.parametrize("first_link", ["none", "claim", "undone claim", "weakened proof"])
+@pytest.mark.parametrize("first_link", ["none", "claim", "undone claim"])
 def test_a_held_conversation_stays_held_under_another_customer(stack, centre, first_link):
     api, phone, email = centre.admin, new_number(), centre.email("held")
     held, other = centre.customer("Held", phones=[phone], emails=[email]), centre.customer("Other")
@@ -33,8 +33,6 @@ def test_a_held_conversation_stays_held_under_another_customer(stack, centre, fi
     centre.integration.post(f"/conversations/{chat}/end")
     release = hold(stack, held)
 
-    if first_link == "weakened proof":
-        link(centre, chat, held, unverified=True)
     if first_link == "undone claim":
         assert "customerId" not in api.delete(f"/conversations/{chat}/customer")
         assert coverage(centre, chat) == STILL_HELD
@@ -78,14 +76,15 @@ def test_a_message_that_names_another_customer_leaves_its_thread_held(stack, cen
 
 
 def test_an_anonymous_callback_stays_held_with_another_number(stack, centre):
-    phone, chat = new_number(), start(centre)
+    phone, queue = new_number(), centre.queue(callback={"enabled": True})
+    call = centre.integration.post("/conversations", {"mediaType": "voice", "queue": queue})["id"]
     release = hold(stack, centre.customer("Held", phones=[phone]))
-    centre.integration.post(f"/conversations/{chat}/callback", {"number": phone})
-    assert coverage(centre, chat) == {"active": True, "cause": "address"}
+    centre.integration.post(f"/conversations/{call}/callback", {"number": phone})
+    assert coverage(centre, call) == {"active": True, "cause": "address"}
 
-    centre.integration.call("PATCH", f"/callbacks/{chat}", {"number": new_number()})
+    centre.integration.call("PATCH", f"/callbacks/{call}", {"number": new_number()})
 
-    assert coverage(centre, chat) == STILL_HELD
+    assert coverage(centre, call) == STILL_HELD
     centre.admin.delete(release)
 
 

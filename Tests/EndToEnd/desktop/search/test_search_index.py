@@ -63,8 +63,9 @@ def test_messages_that_an_earlier_release_dropped_leave_the_index_by_an_erasure_
 
     centre.admin.delete(f"/customers/{customer}")
     until_equal(lambda: set(found(centre.admin, "bassoon")), {whole, other})
+    sql(stack, f"UPDATE migrations SET version = {RELEASED_MIGRATIONS} WHERE feature = 'conversationSearch'")
     with stack.without("apps"):
-        sql(stack, f"UPDATE migrations SET version = {RELEASED_MIGRATIONS} WHERE feature = 'conversationSearch'")
+        pass
     wait_for_found(centre.admin, "bassoon", [whole])
 
 
