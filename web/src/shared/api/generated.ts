@@ -13440,7 +13440,10 @@ export type Routes = {
       };
       response: ImportResult;
     };
-    "/customers": { request: { body: CustomerInput }; response: Customer };
+    "/customers": {
+      request: { query?: { dryRun?: "true" | "false" }; body: CustomerInput };
+      response: Customer | undefined;
+    };
     "/customers/resolve": { request: { body: Contact }; response: ResolvedCustomer };
     "/customers/{id}/journey": { request: { path: { id: string }; body: JourneyEventInput }; response: JourneyEvent };
     "/customers/{id}/merge": { request: { path: { id: string }; body: MergeInput }; response: Customer };
@@ -14166,7 +14169,10 @@ export type Routes = {
       request: { path: { id: string; suggestion: string }; body: SuggestionFeedback };
       response: Suggestion;
     };
-    "/customers/{id}": { request: { path: { id: string }; body: CustomerInput }; response: Customer };
+    "/customers/{id}": {
+      request: { path: { id: string }; query?: { dryRun?: "true" | "false" }; body: CustomerInput };
+      response: Customer | undefined;
+    };
     "/managed-workspaces/{id}": { request: { path: { id: string }; body: WorkspaceChange }; response: undefined };
     "/workitems/{id}": { request: { path: { id: string }; body: WorkItemChange }; response: WorkItem };
     "/workspace-documents/{id}": {

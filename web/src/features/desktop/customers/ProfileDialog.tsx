@@ -28,7 +28,9 @@ export function NewCustomerButton() {
   const [isOpen, setOpen] = useState(false);
   const create = async (body: CustomerInput) => {
     rejectFields({ "/name": !body.name && t("nameMissing") });
-    navigate(`/customers/${(await api.post("/customers", { body })).id}`);
+    // Only a dry run returns no customer.
+    const created = await api.post("/customers", { body });
+    if (created) navigate(`/customers/${created.id}`);
   };
   return (
     <>
