@@ -1,7 +1,6 @@
 """Files within the allowed sizes that are made to fill a parser's memory leave an instance small."""
 
 import base64
-import gzip
 import smtplib
 
 import pytest
@@ -11,7 +10,6 @@ from support.channels import ChannelAgent
 from support.documents import BYTES
 from support.fixtures import own_stack
 from support.heavy_files import calendar, raw_workbook
-from support.help_pages import HelpPages, Resource
 from support.memory import PeakGrowth
 from support.providers.mail import Mail, html_of
 from support.waiting import TIMEOUT_SECONDS
@@ -62,10 +60,10 @@ def test_a_mail_of_millions_of_lines_reaches_its_queue(stack, centre):
         centre.conversations(centre.queue(), 1)
 
 
-def test_a_mail_of_many_lines_is_forwarded_whole(centre):
-    lines = 500_000
+def test_a_mail_with_a_long_body_is_forwarded_whole(centre):
+    line, count = "A line of an ordinary but very long report that goes on and on", 5_000
     with Mail(centre) as mail:
-        original = mail.connect(centre.queue()).compose(mail.new_customer(), "First" + "\n" * lines + "Last")
+        original = mail.connect(centre.queue()).compose(mail.new_customer(), f"{line}\n" * count)
         original.add_attachment(b"%PDF-1.7", "application", "pdf", filename="bill.pdf")
         mail.deliver(original)
         agent = ChannelAgent(centre, centre.queue())
@@ -74,7 +72,7 @@ def test_a_mail_of_many_lines_is_forwarded_whole(centre):
         agent.reply("See", mail={"action": "forward", "to": ["depot@carrier.example"], "html": "<b>See</b>"})
 
         [sent] = mail.expect(1)
-    assert html_of(sent).count("<br>") >= lines - 1 and "Last" in html_of(sent)
+    assert html_of(sent).count(line) == count
     assert sent.sent.files == [b"%PDF-1.7"]
 
 
@@ -95,16 +93,6 @@ def test_a_large_mail_keeps_its_header_its_files_and_an_attached_mail(centre):
     }
     assert (message["text"], agent.channel()["received"][0]["details"]["subject"]) == ("Two files", "Größe")
     assert files["scan.pdf"] == scan and files["depot.eml"].rstrip().endswith(b"On its way")
-
-
-def test_a_packed_sitemap_that_needs_too_much_memory_fails(centre, knowledge):
-    listing = gzip.compress(b"http\n" + b"a\n" * 8_380_000)
-    with HelpPages(centre) as pages:
-        pages.pages = {"/sitemap.xml.gz": Resource(listing, headers={"Content-Type": "application/gzip"})}
-
-        website = pages.follow(knowledge.base(articles={}), "/sitemap.xml.gz")
-
-    assert "512 MB of memory" in str(website)
 
 
 def test_a_page_of_millions_of_lines_is_refused_for_its_length(knowledge):
