@@ -119,7 +119,12 @@ def compile_in(root: Path, *arguments: str) -> None:
 
 def provide_quick(part: str) -> None:
     """Builds incrementally in a clone that has built before. Any other clone takes what the cache has."""
-    entry = Entry.of(Snapshot(ROOT), "tests" if part == "tests" else "programs", is_quick=True)
+    try:
+        entry = Entry.of(Snapshot(ROOT), "tests" if part == "tests" else "programs", is_quick=True)
+    except (OSError, subprocess.CalledProcessError):
+        print("== Building without the cache, because git cannot read this clone")
+        compile_in(ROOT, "--quick", part)
+        return
     # SwiftPM's own folder. If it has to build the other part, it then leaves this one in place.
     release = QUICK / f"{platform.machine()}-unknown-linux-gnu/release"
     if not (QUICK / "build.db").exists() and entry.exists():

@@ -84,7 +84,8 @@ def test_a_quick_build_is_not_stored_if_a_source_changed_meanwhile(project):
     assert not list(project.outside.glob("cache/store/*/*"))
 
 
-def test_a_quick_build_needs_no_cache(project):
-    project.write("../cache", "a file")
+@pytest.mark.parametrize("unusable", ["../cache", ".git/index"])
+def test_a_quick_build_needs_neither_the_cache_nor_git(project, unusable):
+    project.write(unusable, "damaged")
     project.run("Scripts/build", "--quick", "programs")
     assert programs(project, ".build-quick") == "right"
