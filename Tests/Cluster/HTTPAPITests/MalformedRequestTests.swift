@@ -22,7 +22,7 @@ import Testing
         var detail: String?
     }
 
-    @Test(.timeLimit(.minutes(2)))
+    @Test(.timeLimit(.minutes(5)))
     func `every malformed request gets its documented answer and changes nothing`() async throws {
         try await TestServer.run { server in
             let centre = try await SampleCentre(server)

@@ -7,7 +7,8 @@ extension [SkillRequest] {
     /// Empty if the queue can add groups, because the members then need not have the skills.
     package func lasting(in queue: JSONValue) -> [SkillRequest] {
         let routing = queue["routing"] ?? [:]
-        let (rings, cascade) = (routing.items(at: "rings"), routing.items(at: "cascade"))
+        let rings = routing.items(at: "rings")
+        let cascade = routing.items(at: "cascade")
         let addsGroups =
             routing["then"] == "conditionalGroups" || rings.contains { !$0.items(at: "addGroups").isEmpty }
         guard queue["evaluation"] != "disregardSkills", !addsGroups else { return [] }

@@ -101,7 +101,8 @@ package final class JobWorker: Sendable {
         // The claim may have waited for a standby, or this process may have been frozen since.
         if needsRenewal(claimed), (try? await queue.extend(&renewed, by: lease)) != true { return }
         let job = renewed
-        let (startTime, start) = (queue.clock.now, ContinuousClock.now)
+        let startTime = queue.clock.now
+        let start = ContinuousClock.now
         let run = Task {
             guard kind.allows(attempt: job.attempt) else {
                 throw Unfinished(description: "the last run was interrupted")

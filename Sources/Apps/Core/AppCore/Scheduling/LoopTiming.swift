@@ -31,7 +31,10 @@ package struct LoopTiming: Sendable {
 
     /// Begins a round, which satisfies all requests so far. Returns whether it is a hurried one.
     package mutating func begin(now: Duration) -> Bool {
-        defer { (requested, hurried) = (nil, nil) }
+        defer {
+            requested = nil
+            hurried = nil
+        }
         return hurried.map { $0 <= now } ?? false
     }
 
