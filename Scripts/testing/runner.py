@@ -46,6 +46,8 @@ class RunningStep:
         self.report = self.log.with_suffix(".xml")
         self.began = time.monotonic()
         self.seconds = 0.0
+        # An idle step can spend most of its time waiting for the others.
+        self.limit_seconds = step.limit_seconds * (3 if is_idle else 1)
         command = step.command + ([step.report_option, str(self.report)] if step.report_option else [])
         with self.log.open("wb") as log:
             self.process = subprocess.Popen(
@@ -61,10 +63,10 @@ class RunningStep:
 
     def wait(self, allows_any_skip: bool) -> Result:
         try:
-            status = self.process.wait(self.step.limit_seconds)
+            status = self.process.wait(self.limit_seconds)
         except subprocess.TimeoutExpired:
             self.stop()
-            stopped = Result(failures=(f"stopped at its limit of {self.step.limit_seconds:g} s",))
+            stopped = Result(failures=(f"stopped at its limit of {self.limit_seconds:g} s",))
             return stopped + read_report(self.report, 0, allows_any_skip) if self.report.exists() else stopped
         finally:
             self.seconds = time.monotonic() - self.began
