@@ -85,13 +85,14 @@ def test_a_large_mail_keeps_its_header_its_files_and_an_attached_mail(centre):
         mail.deliver(original)
         agent = ChannelAgent(centre, centre.queue())
         agent.accept()
+        subject = agent.channel()["received"][0]["details"]["subject"]
 
     [message] = agent.messages()
     files = {
         file["name"]: agent.user.api.request("GET", f"{agent.path}/files/{file['url'].rsplit('/')[-1]}").content
         for file in message["attachments"]
     }
-    assert (message["text"], agent.channel()["received"][0]["details"]["subject"]) == ("Two files", "Größe")
+    assert (message["text"], subject) == ("Two files", "Größe")
     assert files["scan.pdf"] == scan and files["depot.eml"].rstrip().endswith(b"On its way")
 
 

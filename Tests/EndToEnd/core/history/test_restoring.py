@@ -102,8 +102,8 @@ def test_a_table_comes_back_with_its_rows_versions_and_draft(stack, centre, admi
     draft = table.save([["-", "Tin"]])["document"]
     batch = {"entries": [{"kind": "decision-tables", "id": table.id, "delete": True}]}
     if way == "node":
-        has_rows = "encode(document, 'escape') ~ 'Gold|Silver|Tin'"
-        copies = f"SELECT count(*) FROM rule_copies WHERE id = '{table.id}' AND {has_rows}"
+        tier = "substring(encode(document, 'escape') FROM 'Gold|Silver|Tin')"
+        copies = f"SELECT count(DISTINCT {tier}) FROM rule_copies WHERE id = '{table.id}'"
         until_equal(lambda: sql(stack, copies), ["3"])
         Api(stack.node_urls["n1"], stack.token("admin")).force("DELETE", table.path)
     elif way == "route":

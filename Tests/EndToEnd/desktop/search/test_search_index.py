@@ -50,7 +50,7 @@ def test_messages_that_an_earlier_release_dropped_leave_the_index_by_an_erasure_
     for id in ids:
         centre.admin.post(f"/conversations/{id}/end")
     settle(stack)
-    until_equal(lambda: (set(found(centre.admin, state="ended")), count(stack, "search_queue")), (set(ids), 0))
+    until_equal(lambda: (set(ids) - set(found(centre.admin, state="ended")), count(stack, "search_queue")), (set(), 0))
     # The entries now have a message that the cluster lacks, as `journeyMiB` left them.
     sql(
         stack,

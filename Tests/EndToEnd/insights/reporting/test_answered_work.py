@@ -88,7 +88,7 @@ def test_a_failed_reply_gives_way_to_the_next_and_a_late_receipt_restores_it(cen
     centre.accept(ann)
     for body in ({"text": "Hi"}, {"text": "Can you check?", "forward": True}, {"text": "Are you there?"}):
         ann.api.post(messages, body)
-    times = [datetime.fromisoformat(each["time"]) for each in ann.api.get(messages)["items"]]
+    times = sorted(datetime.fromisoformat(each["time"]) for each in ann.api.get(messages)["items"])
 
     def report_delivery(number, state, response):
         reason = {"reason": "Refused"} if state == "failed" else {}
