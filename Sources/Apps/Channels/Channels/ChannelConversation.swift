@@ -102,6 +102,13 @@ package struct ChannelConversation: Sendable {
         let current = try await context.cluster.conversation(thread.conversation ?? id)
         if current.stateValue == .snoozed { try await context.cluster.wakeConversation(current.id) }
         guard current.state == "ended" else { return current.id }
+        // A follow-up is no new entry into the queue, so its reply answers the original one.
+        if !current.isErased, current.segments.last?.agent == agent,
+            try await context.cluster.queue(current.queue)
+                .continues(current, by: current.mediaType, at: context.services.now)
+        {
+            return try await context.cluster.reopenConversation(current.id).id
+        }
         var request = thread.conversationRequest(context)
         request.queue = current.queue
         request.threadKey = thread.id

@@ -171,8 +171,7 @@ struct ConversationOpener {
         } catch let error as TandemError where error.status == 404 {
             return false
         }
-        let hours = queue.threadingHours?[request.mediaType] ?? (request.mediaType == "email" ? 168 : 72)
-        let isFresh = before.endedAt.map { context.services.now < $0 + hours * 3_600 } ?? true
+        let isFresh = queue.continues(before, by: request.mediaType, at: context.services.now)
         guard isFresh, agent.onQueue, agent.routingStatus != "notResponding", agent.queues.contains(before.queue) else {
             return false
         }
