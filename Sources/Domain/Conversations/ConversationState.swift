@@ -68,7 +68,7 @@ public struct ConversationState: Entity, Equatable {
     /// Oldest first.
     var firstReplies: [FirstReply] = []
     var pending: Pending?
-    var requestedEnd: EndReason?
+    package internal(set) var requestedEnd: EndReason?
     /// The request that reopens the conversation, if the customer wrote after its end was requested.
     var next: NewConversation? {
         get { sharedNext?.value }

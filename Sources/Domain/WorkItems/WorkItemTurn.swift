@@ -102,12 +102,8 @@ struct WorkItemTurn {
 
     /// A worktype's own closed status can state a result, such as "Paid", which only a completed item may get.
     private var unnamedEndStatus: String {
-        // An item with a ticket ends only after its queue's reply. Until then, this turn's events hold the reason.
-        var turn = inner
-        var reason = conversation.endReason
-        for case .endWished(let requested) in turn.decision(.done, since: before.conversation).events {
-            reason = reason ?? requested
-        }
+        // An item with a ticket ends only after its queue's reply.
+        let reason = conversation.endReason ?? conversation.requestedEnd
         let own = item.details.closedStatus
         guard reason != .completed, own != WorkItemStatus.neutralEnd else { return own }
         return reason == .expired ? "Expired" : "Cancelled"
