@@ -18,6 +18,7 @@ extension Messenger {
         let attributes: [String: String]
         let timeZone: String
         let identity: String?
+        let leavesMessage: Bool?
     }
 
     /// Vouches for the signed-in customer, whose chat then follows them across devices. Call it at each launch.
@@ -149,7 +150,7 @@ extension Messenger {
         let details = saved.details
         let request = NewSession(
             topic: details.topic, name: details.name, email: details.email, attributes: details.attributes,
-            timeZone: TimeZone.current.identifier, identity: signed)
+            timeZone: TimeZone.current.identifier, identity: signed, leavesMessage: details.leavesMessage)
         let data = try await client.send("POST", "\(client.deploymentPath)/sessions", body: .json(request))
         try adopt(WidgetClient.decode(data, as: Session.self))
     }

@@ -13,6 +13,7 @@ func showChanges(of messenger: Messenger) async {
     for await state in await messenger.states() {
         if state.connection != previous?.connection { show("[\(state.connection)]") }
         if let status = state.status, status.state != previous?.status?.state { show("[\(status.state)]") }
+        if state.status?.unstaffed == true, previous?.status?.unstaffed != true { show("[nobody is on queue]") }
         if state.isAgentTyping, previous?.isAgentTyping != true { show("[typing]") }
         if let problem = state.problem, problem != previous?.problem { show("[problem] \(problem.detail)") }
         for message in state.messages {
@@ -66,6 +67,11 @@ func perform(_ line: String, with messenger: Messenger) async throws {
     case "/signout": try await messenger.signOut()
     case "/apns" where words.count == 3: try await messenger.setPushToken(.apns(bytes(ofHex: words[2]), app: words[1]))
     case "/fcm" where words.count == 3: try await messenger.setPushToken(.fcm(words[2], app: words[1]))
+    case "/topics":
+        for topic in try await messenger.settings().topics {
+            show("[topic] \(topic.label): \(topic.unstaffed == true ? "away" : "here")")
+        }
+    case "/leave": try await messenger.setDetails(VisitorDetails(leavesMessage: true))
     case "/typing": await messenger.didType()
     case "/read": try await messenger.markRead()
     case "/end": try await messenger.endConversation()

@@ -3,6 +3,8 @@ public struct ChatSettings: Decodable, Equatable, Sendable {
     public struct Topic: Decodable, Equatable, Identifiable, Sendable {
         public let id: String
         public let label: String
+        /// True while nobody is on queue to answer it.
+        public let unstaffed: Bool?
     }
 
     /// `chat` or `messaging`.

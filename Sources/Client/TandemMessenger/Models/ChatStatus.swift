@@ -6,6 +6,8 @@ public struct ChatStatus: Decodable, Equatable, Sendable {
     /// The place in the queue.
     public let position: Int?
     public let waitSeconds: Int?
+    /// True while the conversation waits and nobody is on queue to answer it.
+    public let unstaffed: Bool?
     public let agentName: String?
     /// `wanted` or `given`, if the deployment asks for a rating.
     public let rating: String?

@@ -110,6 +110,20 @@ def test_a_sign_out_does_not_overtake_a_slow_registration(centre, tmp_path):
         assert proxy.answered[:2] == ["PUT", "DELETE"]
 
 
+def test_an_app_learns_that_nobody_is_on_queue_and_can_leave_a_message(stack, centre, tmp_path):
+    queue = centre.queue()
+    with App(centre.url, centre.deployment(queue, disconnectSeconds=60), centre.origin, tmp_path / "phone") as app:
+        app.enter("/topics", "/leave", "Hello")
+        app.expect("[topic] Help: away")
+        app.expect("[nobody is on queue]")
+    [chat] = centre.conversations(queue, 1)
+
+    until(lambda: stack.advance(seconds=20) or len(centre.transcript(chat)) > 1, "the disconnect timeout")
+
+    assert centre.transcript(chat)[-1] == ("system", "The visitor has left a message while nobody was available.")
+    assert centre.conversation(chat)["state"] == "waiting"
+
+
 def test_a_live_chat_without_a_socket_lasts_while_the_app_polls(stack, centre, tmp_path):
     shop = Shop(centre, tmp_path, mode="chat", disconnectSeconds=600, idleSeconds=3600)
     with Proxy(centre.url) as proxy, shop.app(proxy.url) as app:
