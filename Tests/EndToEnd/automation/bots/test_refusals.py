@@ -17,6 +17,8 @@ REFUSALS = {
         "I'd rather not say",
         "I don\u2019t want to give my name",
         "I don't want to give my email",
+        "I'd prefer not",
+        "I'm not willing to share that",
         "Sorry, I'm not giving you that.",
         "That's none of your business",
     ],

@@ -115,7 +115,8 @@ extension Phrasebook {
             will not, I'm not going to, im not going to, I am not going to, not going to, I'm not comfortable, I am \
             not comfortable, not comfortable, I don't feel comfortable, I'm not giving, im not giving, I am not \
             giving, not giving, I'm not telling, im not telling, I am not telling, not telling, I'm not saying, I'm \
-            not sharing, I am not sharing, not sharing, I refuse, I refuse to, I decline, I decline to
+            not sharing, I am not sharing, not sharing, I refuse, I refuse to, I decline, I decline to, I'd \
+            prefer not, I would prefer not, I prefer not, prefer not, I'm not willing to, I am not willing to
             """),
         .disclosing: CustomerText(
             """
