@@ -168,3 +168,13 @@ def test_a_sheet_can_be_chosen_and_its_cells_are_typed(outbound):
     assert report["file"]["sheet"] == "North" and "otherSheets" in [warning["kind"] for warning in report["warnings"]]
     assert "West" in refused(outbound.upload(id, file.getvalue(), sheet="West"), 422)["detail"]
     assert load(outbound, id, file.getvalue(), sheet="South")[0] == [["Tom", TOM, "1.042"]]
+
+
+def test_an_owner_is_found_by_a_name_in_either_order(centre, outbound):
+    ida = centre.create("agents", "Ida Quarnström", division=centre.division)
+    uwe = centre.create("agents", "Zwingli, Uwe", division=centre.division)
+    file = f'name,phone,agent\nAnna,{ANNA},"Quarnström, Ida"\nTom,{TOM},Uwe Zwingli\n'
+
+    stored, _ = load(outbound, german_list(outbound, agent="owner"), file)
+
+    assert stored == [["Anna", ANNA, ida], ["Tom", TOM, uwe]]

@@ -185,3 +185,13 @@ def test_single_values_beside_a_days_total_are_reported(today, centre):
     receipt = sales.upload(f"Agent,Date,Amount,Order id\nAnn Lee,{today},600,o-3\n")
 
     assert "both count" in receipt["notes"][0] and "overlap" in [one["kind"] for one in receipt["report"]["warnings"]]
+
+
+def test_a_file_may_name_an_agent_with_the_surname_first(today, centre):
+    sales = Sales(centre)
+    sales.profile()
+
+    receipt = sales.upload(f'Agent,Date,Amount\n"Lee, Ann",{today},600\n')
+
+    assert (receipt["created"], receipt["report"]["refusedRows"]) == (1, [])
+    sales.expect(sales.ann, {today: (600, 50)})

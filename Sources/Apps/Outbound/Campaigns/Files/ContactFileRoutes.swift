@@ -96,7 +96,7 @@ struct ContactFileRoutes: Sendable {
         repeat {
             let page = try await services.cluster.client(forChannel: Campaigns.name).agents(after: cursor)
             for agent in page.items where user.sees(agent.division?.nonBlank) {
-                importer.owners.add(id: agent.id, name: agent.name)
+                importer.owners.add(person: agent.id, name: agent.name)
             }
             cursor = page.nextCursor
         } while cursor != nil

@@ -107,7 +107,7 @@ struct ContactImporter: Importer {
         if column.type == .phone { return try row.phone(column: index) }
         if column.type == .text, column.name == "language" { return row.language(text, at: index) }
         if column.type == .owner {
-            if let agent = try? owners.id(of: text) { return agent }
+            if let agent = owners.person(named: text) { return agent }
             row.warn("unknownOwner", "Some owners are no agents, so nobody gets their contacts.", column: index)
         }
         do { return try reader.value(of: column.type == .text ? cell.text : text, as: column.type) } catch {

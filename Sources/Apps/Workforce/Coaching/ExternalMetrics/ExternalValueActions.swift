@@ -2,6 +2,7 @@ import Accounts
 import AppCore
 import Database
 import Foundation
+import Imports
 import JSONDocuments
 import Planning
 import Tables
@@ -62,12 +63,12 @@ struct ExternalValueActions: Sendable {
         divisions = agents.mapValues { $0["division"]?.text ?? "" }.filter {
             metric.division ?? $1 == $1 && user.sees($1)
         }
-        for agent in divisions.keys { references.add(id: agent, name: agents[agent]?["name"]?.text) }
+        for agent in divisions.keys { references.add(person: agent, name: agents[agent]?["name"]?.text) }
     }
 
     /// Returns the agent that a text names: as an id, as a username or address, or else as a name.
     func agent(named text: String) -> String? {
-        [text, logins[text.lowercased()], try? references.id(of: text)].compactMap(\.self).first {
+        [text, logins[text.lowercased()], references.person(named: text)].compactMap(\.self).first {
             divisions[$0] != nil
         }
     }
