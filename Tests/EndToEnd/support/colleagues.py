@@ -31,8 +31,7 @@ def wait_together(*parties):
     voices = dict(
         (each.phone, each.phone.tone) if isinstance(each, Colleague) else (each, Tone.CALLER) for each in parties
     )
-    for listener, own in voices.items():
-        listener.wait_hears(set(voices.values()) - {own})
+    tones.wait_all_hear(*((listener, set(voices.values()) - {own}) for listener, own in voices.items()))
 
 
 @dataclass

@@ -6,7 +6,7 @@ from support.flow_runs import publish_flow, step
 from support.ivr import CORRECT
 from support.providers.stripe import VISA
 from support.scripts import button, create_script, field, page, text
-from support.telephony.tones import Tone
+from support.telephony.tones import Tone, wait_all_hear
 
 ASK_AMOUNT = "Please enter the amount, followed by the hash key. Use star for the decimal point."
 ASK_NUMBER = "Please enter your card number, followed by the hash key."
@@ -119,6 +119,5 @@ class AssistedPayment:
     def wait_resumed(self):
         """Waits until the two hear each other again, and returns the attributes that the agent is shown."""
         self.ann.wait_for("state", "connected")
-        self.caller.call.wait_hears({Tone.AGENT})
-        self.ann.phone.wait_hears({Tone.CALLER})
+        wait_all_hear((self.caller.call, {Tone.AGENT}), (self.ann.phone, {Tone.CALLER}))
         return self.ann.call()["attributes"]

@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.assist_page import AssistPage
-from support.telephony.tones import Tone
+from support.telephony.tones import Tone, wait_all_hear
 from support.telephony.webrtc import PageAudio, chromium_with_microphone
 
 
@@ -80,8 +80,7 @@ class PhonePage(AssistPage, PhoneControls):
 
     def expect_talk(self, other, tone=Tone.CALLER):
         """Waits until the page, which plays `Tone.AGENT`, and a party that plays `tone` hear only each other."""
-        other.wait_hears({Tone.AGENT})
-        self.audio.wait_hears({tone})
+        wait_all_hear((other, {Tone.AGENT}), (self.audio, {tone}))
 
     def call_in(self, action, number):
         """Transfers to, or consults, a number. `action` is "Transfer" or "Consult"."""

@@ -2,6 +2,7 @@
 
 import fcntl
 import itertools
+import math
 import os
 import random
 import socket
@@ -11,10 +12,10 @@ from pathlib import Path
 
 from support.waiting import until
 
-# Below Linux's ephemeral range, so that no outgoing connection takes the port of a server that is restarting.
+# Outside Linux's ephemeral range, so that no outgoing connection takes the port of a server that is restarting.
 # Each size has its own pool, because scattered single ports would soon leave no gap for a wide block.
-_SINGLE_PORTS, _SMALL_GROUPS, _WIDE_BLOCKS = range(20000, 24500), range(24500, 27500), range(27500, 30000)
-_LARGEST_SMALL_GROUP = 20
+# The key is a pool's largest reservation. The third pool is for desk phones, of which each worker retains about ten.
+_POOLS = {1: range(20000, 24500), 12: range(24500, 27500), 20: range(61000, 65000), math.inf: range(27500, 30000)}
 # The stored installations in Tests/Released name these.
 _FIXED_PORTS = {24011, *range(24940, 24951), *range(24990, 24997), 28021, *range(29000, 29027)}
 # A worker can keep them for a whole module, because it takes them again at once after each test.
@@ -44,9 +45,7 @@ def _reserve(port: int, reuse: bool = False) -> int | None:
 def reserve_port(offsets: Sequence[int] = (0,)) -> int:
     """Returns a port P and reserves P + offset for every offset, until `release_port(P)` or this process's end."""
     _LOCKS.mkdir(exist_ok=True)
-    pool = (
-        _SINGLE_PORTS if len(offsets) == 1 else _SMALL_GROUPS if len(offsets) <= _LARGEST_SMALL_GROUP else _WIDE_BLOCKS
-    )
+    pool = next(ports for largest, ports in _POOLS.items() if len(offsets) <= largest)
     for _ in range(200):
         port = random.SystemRandom().randrange(pool.start - min(offsets), pool.stop - max(offsets))
         if any(port + offset in _FIXED_PORTS for offset in offsets):

@@ -3,7 +3,7 @@
 from support.interruptions import interruptions
 from support.telephony.edge import PASSWORD, Edge
 from support.telephony.phone import Phone
-from support.telephony.tones import Tone
+from support.telephony.tones import Tone, wait_all_hear
 from support.waiting import until, until_equal
 
 
@@ -45,8 +45,7 @@ def outside_phone(calls, policy="accept", **fields):
 
 def expect_talk(*parties):
     """Waits until each party hears exactly the others."""
-    for party in parties:
-        party.wait_hears({other.tone for other in parties if other is not party})
+    wait_all_hear(*((party, {other.tone for other in parties if other is not party}) for party in parties))
 
 
 def answer_again(phone):

@@ -7,7 +7,7 @@ from support.flow_runs import publish_flow, step
 from support.ivr import PATIENT
 from support.phone_page import PhonePage
 from support.telephony.pbx import OWN_TONE
-from support.telephony.tones import Tone
+from support.telephony.tones import Tone, wait_all_hear
 from support.waiting import until, until_equal
 
 pytestmark = pytest.mark.voice
@@ -39,8 +39,7 @@ def erin(platform, pbx):
 
 def expect_talk(one, other):
     """`one` is a phone. `other` is a phone or the caller."""
-    one.wait_hears({getattr(other, "tone", Tone.CALLER)})
-    other.wait_hears({one.tone})
+    wait_all_hear((one, {getattr(other, "tone", Tone.CALLER)}), (other, {one.tone}))
 
 
 def transfer_in_desktop(desktop, name):

@@ -5,6 +5,7 @@ import pytest
 from support.api import refused
 from support.browser import assert_accessible
 from support.centre import Centre
+from support.ports import release_port, reserve_port
 from support.receiver import new_secret
 
 
@@ -14,6 +15,15 @@ def test_a_centre_deletes_its_running_documents_from_a_shared_stack(stack, site)
         webhook = centre.create("webhooks", "CRM", division=centre.division, **fields)
 
     refused(stack.admin.request("GET", f"/webhooks/{webhook}"), 404)
+
+
+def test_desk_phones_do_not_use_up_the_ports_of_carriers():
+    phone, carrier = reserve_port(range(13)), reserve_port(range(7))
+    release_port(phone)
+    release_port(carrier)
+
+    assert phone in range(61000, 65000)
+    assert carrier in range(24500, 27500)
 
 
 def test_each_scan_of_a_page_finds_its_present_violations(people):
