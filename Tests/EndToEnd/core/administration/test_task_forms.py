@@ -13,7 +13,7 @@ GENERATED_FORM, OWN_FORM = "/admin/labels", "/outbound/do-not-contact"
 
 @pytest.fixture
 def page(centre, people):
-    return people.signed_in(centre.user("Ada Novak", ["admin"]), "/admin/labels")
+    return people.signed_in(centre.user("Ada Novak", ["admin"]), "about:blank")
 
 
 def start(page, path, name):

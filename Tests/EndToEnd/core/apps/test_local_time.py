@@ -88,8 +88,7 @@ def test_a_batch_gives_its_own_zone_to_its_documents(centre):
 
 
 def test_the_screens_show_the_zone_and_start_reports_in_it(centre, people):
-    page = people.signed_in(centre.user("Ada", ["admin"]))
-    page.goto(f"{centre.url}/admin/organization")
+    page = people.signed_in(centre.user("Ada", ["admin"]), "/admin/organization")
     expect(page.get_by_label("Time zone")).to_have_value(WEST)
     page.goto(f"{centre.url}/reports/channels")
     expect(page.get_by_label("Time zone")).to_have_value(WEST)

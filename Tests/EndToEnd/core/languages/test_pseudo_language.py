@@ -86,7 +86,7 @@ def test_a_planted_fixed_text_and_a_clipped_one_are_found(people):
 @widths
 def test_the_pages_have_no_fixed_or_clipped_text(centre, people, work, viewport):
     work.item(work.worktype())
-    walk = Walk(people.signed_in(centre.agent("Ann Lee", work.queue), locale=PSEUDO, viewport=viewport))
+    walk = Walk(people.signed_in(centre.agent("Ann Lee", work.queue), "about:blank", locale=PSEUDO, viewport=viewport))
 
     for path in PAGES:
         walk.page.goto(path)
@@ -99,7 +99,7 @@ def test_the_pages_have_no_fixed_or_clipped_text(centre, people, work, viewport)
 @pytest.mark.parametrize("paths", [SUPERVISORS_PAGES, ADMINISTRATORS_PAGES], ids=["supervisor", "administrator"])
 def test_the_other_roles_pages_have_no_fixed_or_clipped_text(centre, people, paths):
     centre.agent("Ann Lee", centre.queue())
-    walk = Walk(people.signed_in(centre.user("Sue Park", ["admin"]), paths[0], locale=PSEUDO, viewport=LAPTOP))
+    walk = Walk(people.signed_in(centre.user("Sue Park", ["admin"]), "about:blank", locale=PSEUDO, viewport=LAPTOP))
 
     for path in paths:
         walk.page.goto(path)

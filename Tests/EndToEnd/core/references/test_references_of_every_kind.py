@@ -27,7 +27,7 @@ def test_valid_documents_of_every_kind_have_no_faults_and_each_user_links_to_its
     assert {cause for cause in causes if not cause.endswith("is switched off.")} == set()
     assert "It uses the SMPP number “Texts”, which is switched off." in causes
     assert len(users) > 40
-    page = people.signed_in(centre.user("Ada Novak", ["admin"]))
+    page = people.signed_in(centre.user("Ada Novak", ["admin"]), "about:blank")
     for each in users.values():
         page.goto(each["link"])
         # A website is a part of its knowledge base's page.

@@ -142,8 +142,7 @@ def test_colleagues_can_read_a_run_and_a_repeated_request_starts_no_second_one(d
 
 
 def test_a_supervisor_tries_rings_in_the_browser(day, people):
-    page = people.signed_in(day.centre.user("Sue", ["supervisor"]), timezone_id=day.request["timeZone"])
-    page.goto("/what-if")
+    page = people.signed_in(day.centre.user("Sue", ["supervisor"]), "/what-if", timezone_id=day.request["timeZone"])
     page.get_by_role("link", name="New what-if").click()
     page.get_by_label("Day", exact=True).fill(day.request["date"])
     page.get_by_label("Seeds").fill("2")

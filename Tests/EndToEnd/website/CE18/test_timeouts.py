@@ -71,7 +71,7 @@ def test_CE18_check_5_an_agent_who_is_not_responding_gets_nothing_until_back_on_
     deployment = centre.deployment(queue)
     ann = centre.agent("Ann Lee", queue)
     desktop = go_on_queue(people, ann)
-    write_first_message(people, deployment, "Hello")
+    centre.visitor(deployment).say("Hello")
     expect(desktop.offers).to_have_count(1)
     stack.advance(seconds=ALERT_SECONDS + 1)
     expect(desktop.not_responding).to_be_visible()

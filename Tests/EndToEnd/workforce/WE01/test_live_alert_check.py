@@ -5,12 +5,10 @@ from playwright.sync_api import expect
 
 from support.admin_page import save
 from support.browser import assert_accessible
-from support.desktop_page import DesktopPage
 from support.live_alerts import LiveAlerts
 from support.phone_page import browser_that_plays
 from support.transcribed_call import TranscribedCall
 from support.waiting import until_equal
-from support.widget_page import WidgetPage
 
 pytestmark = pytest.mark.voice
 browser = browser_that_plays(None)
@@ -28,12 +26,14 @@ def test_WE01_check_21_a_phrase_or_falling_sentiment_alerts_a_supervisor(centre,
     phrases.get_by_role("textbox").fill("my lawyer")
     assert_accessible(page)
     save(page)
-    desktop = DesktopPage(people.signed_in(centre.agent("Ann Lee", queue))).go_on_queue()
-    widget = WidgetPage(people.visitor(centre.deployment(queue))).start()
-    widget.send("My order is late")
-    desktop.accept_offer()
+    ann = centre.agent("Ann Lee", queue)
+    centre.connect(ann)
+    ann.go_on_queue()
+    visitor = centre.visitor(centre.deployment(queue))
+    visitor.say("My order is late")
+    centre.accept(ann)
 
-    widget.send("Hello? Refund DE89 3704 0044 0532 0130 00 or My Lawyer will call. Bye")
+    visitor.say("Hello? Refund DE89 3704 0044 0532 0130 00 or My Lawyer will call. Bye")
 
     expect(page.get_by_text("Legal threat: a conversation in Sales")).to_be_visible()
     page.get_by_role("link", name="Alerts").first.click()
@@ -42,7 +42,7 @@ def test_WE01_check_21_a_phrase_or_falling_sentiment_alerts_a_supervisor(centre,
     expect(alerts).to_contain_text("The customer used a phrase of this rule. Agent: Ann Lee.")
 
     for text in ["I said my lawyer", "This is terrible", "You are useless"]:
-        widget.send(text)
+        visitor.say(text)
 
     expect(alerts.locator("blockquote")).to_have_text(["You are useless", "Refund •••••• or My Lawyer will call."])
     assert_accessible(page)

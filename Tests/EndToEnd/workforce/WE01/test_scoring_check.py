@@ -4,11 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import PHONE, assert_accessible
-from support.desktop_page import DesktopPage
 from support.feed import wait_for_agent_names
 from support.quality import NO, YES, group, question, said
 from support.report_api import wait_for_totals
-from support.widget_page import WidgetPage
 
 
 def answer(page, question, option):
@@ -31,11 +29,10 @@ def test_WE01_check_20_every_interaction_is_scored_and_compared_with_evaluators(
     model.reply("will look", {"solved": {"option": YES, "line": 1, "quote": "words that nobody said"}})
 
     # A customer chats with Ann, and two more chats follow. All three are scored without an evaluator.
-    desktop = DesktopPage(people.signed_in(ann, "/desktop"))
-    widget = WidgetPage(people.visitor(centre.deployment(quality.queue))).start()
-    widget.send("My tent is torn.")
-    conversation = desktop.accept_offer()
-    desktop.send("Morning! Sorry about that. I have refunded your tent in full.")
+    centre.visitor(centre.deployment(quality.queue)).say("My tent is torn.")
+    conversation = centre.accept(ann)
+    reply = {"text": "Morning! Sorry about that. I have refunded your tent in full."}
+    ann.api.post(f"/conversations/{conversation}/messages", reply)
     ann.api.post(f"/conversations/{conversation}/end")
     chats = [quality.analysed(conversation)]
     chats += [

@@ -117,8 +117,7 @@ def test_WE01_check_19_a_rating_in_the_chat_counts_for_the_agent_and_is_asked_on
             return [row["numbers"] for row in rows if row["key"][key] == id]
 
         until_equal(numbers, [expected])
-    page = people.signed_in(supervisor)
-    page.goto(f"{centre.url}/reports/interactions/{conversation}")
+    page = people.signed_in(supervisor, f"/reports/interactions/{conversation}")
     expect(page.get_by_text("The customer rated Ann Lee 4 of 5 and 9 of 10 in a survey")).to_be_visible()
 
     # A visitor who ends the chat is not asked there, and so gets the link and the widget's stars.
