@@ -41,7 +41,16 @@ package enum Bots: Feature {
         "ALTER TABLE bot_sessions ADD context json",
         "ALTER TABLE bot_sessions ADD redactions integer NOT NULL DEFAULT 0",
         "ALTER TABLE bot_sessions ADD sent_turn bigint",
+        starterHours,
     ]
+    /// Replaces the example hours that new bots had. An author who has edited or translated them has chosen them.
+    private static let starterHours = """
+        UPDATE configuration
+        SET document = regexp_replace(
+            document::text, '"reply": *"' || example || '"', '"reply":"{{openingHours}}"')::json
+        FROM (VALUES ('We are open Monday to Friday, from 9:00 to 17:00.')) AS starter (example)
+        WHERE kind = 'bots' AND cardinality(string_to_array(document::text, example)) = 2
+        """
 
     package static func declare(in declarations: inout Registry.Declarations) {
         declarations.provide((any MessageContextObserver.Type).self, by: SessionData.self)
