@@ -34,10 +34,11 @@ struct Users: Sendable {
     }
 
     func list(matching text: String, after cursor: String, limit: Int) async throws -> [User] {
-        try await services.database.query(
+        let words = text.cleaned.split { $0.isWhitespace || $0 == "," }.map { SQL.containing(String($0)) }
+        return try await services.database.query(
             """
             SELECT to_json(users) AS json, password_hash FROM user_details users
-            WHERE id > \(cursor) AND concat_ws(' ', id, username, name, email) ILIKE \(SQL.containing(text.cleaned))
+            WHERE id > \(cursor) AND concat_ws(' ', id, username, name, email) ILIKE ALL(\(words)::text[])
             ORDER BY id LIMIT \(limit)
             """
         ).map { try StoredUser($0).user }

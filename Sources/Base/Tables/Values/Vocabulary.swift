@@ -29,8 +29,9 @@ enum Vocabulary {
     static let identifiers = set("id,no,nr,number,numero,matricule,key,ref,reference,badge,extension,zip,postcode,plz")
     static let averages = set("average,avg,mean,mittelwert,durchschnitt,moyenne,promedio")
     static let rowCounts = set("row,rows,rows affected,row s affected,rows selected,records,zeilen")
-    static let yes = set("true,t,yes,y,1,on,x,✓,✔,wahr,ja,j,vrai,oui,verdadero,si,vero,verdadeiro,sim,waar,prawda,tak")
-    static let no = set("false,f,no,n,0,off,falsch,nein,faux,non,falso,nao,onwaar,nee,falsz,nie")
+    static let yes = set(
+        "true,t,yes,y,1,on,x,✓,✔,wahr,ja,j,vrai,oui,verdadero,si,vero,verdadeiro,sim,waar,prawda,tak,はい,نعم")
+    static let no = set("false,f,no,n,0,off,falsch,nein,faux,non,falso,nao,onwaar,nee,falsz,nie,いいえ,لا")
     static let currencies = set("eur,usd,gbp,chf,cad,aud,nzd,jpy,cny,inr,sek,nok,dkk,pln,czk,huf,brl,mxn,zar,kr,zl,kc")
     static let weekdays = set(
         """

@@ -8,6 +8,8 @@ struct MarkHeading: Sendable {
         /// As “Accepts marketing” or “Enabled”: a no is a mark.
         case permission
         case status
+        /// Active Directory's “userAccountControl”: the flag 2 is a mark.
+        case accountFlags
     }
 
     private static let byteLimit = 200
@@ -42,6 +44,8 @@ struct MarkHeading: Sendable {
             meaning = .permission
         } else if key.isEmpty, !MarkWords.statuses.isDisjoint(with: words) {
             meaning = .status
+        } else if words.joined() == "useraccountcontrol" {
+            meaning = .accountFlags
         } else {
             return nil
         }

@@ -47,11 +47,16 @@ public struct WithdrawalMarks: Sendable {
     }
 
     public func marks(in row: TableRow) -> [Mark] {
-        columns.compactMap { index, heading in
+        columns.compactMap { index, heading -> Mark? in
             let cell = row[index]
             guard !cell.isEmpty, !cell.isPlaceholder else { return nil }
-            return heading.meaning == .refusal || heading.meaning == .likelyRefusal
-                ? mark(cell, at: index, underNegative: heading) : mark(cell, at: index, underPositive: heading)
+            switch heading.meaning {
+            case .refusal, .likelyRefusal: return mark(cell, at: index, underNegative: heading)
+            case .permission, .status: return mark(cell, at: index, underPositive: heading)
+            case .accountFlags:
+                guard let flags = Int(cell.text), flags & 2 != 0 else { return nil }
+                return Mark(column: index, endsRecord: true, channels: heading.channels, isDate: false)
+            }
         }
     }
 

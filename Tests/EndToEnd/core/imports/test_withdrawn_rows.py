@@ -36,6 +36,11 @@ def test_a_newsletters_former_readers_are_revoked_at_their_own_time(centre, mapp
         ("CLEAN_TIME", "", "2026-05-06 07:08:09"),
         ("Subscription status", "active", "Unsubscribed"),
         ("Abgemeldet am", "", "20.11.2026"),
+        ("Disiscritto", "No", "Sì"),
+        ("Situação", "Inscrito", "Descadastrado"),
+        ("Nieuwsbrief", "Ja", "Nee"),
+        ("配信停止", "いいえ", "はい"),
+        ("إلغاء الاشتراك", "لا", "نعم"),
     ],
 )
 def test_a_refusal_becomes_neither_a_consent_nor_a_callable_contact(centre, outbound, heading, yes, no):
@@ -85,6 +90,8 @@ def test_a_contact_loses_only_the_refused_channel_and_its_earlier_row_is_stopped
         ("accountEnabled", "True", "False"),
         ("Block credential", "False", "True"),
         ("suspended", "false", "true"),
+        ("userAccountControl", "66048", "66050"),
+        ("Attivo", "Sì", "No"),
         ("Status [READ ONLY]", "Active", "Archived"),
         ("Termination date", "2099-01-31", "2026-01-31"),
     ],
@@ -96,6 +103,13 @@ def test_people_whom_a_directory_has_shut_out_are_disabled(centre, heading, acti
     imported(centre.admin, "/people-imports", file)
 
     assert [centre.admin.get(f"/users/{user}")["disabled"] for user in (ida, jon)] == [False, True]
+
+
+def test_a_person_is_found_by_the_name_as_a_directory_writes_it(centre):
+    ida = centre.id("ida")
+    imported(centre.admin, "/people-imports", f"ID,Name\n{ida},Ida Hovland")
+
+    assert [user["id"] for user in centre.admin.get("/users", q="Hovland, Ida")["items"]] == [ida]
 
 
 def test_a_suspended_customer_is_left_out_and_an_unsubscribed_one_is_not(centre):
