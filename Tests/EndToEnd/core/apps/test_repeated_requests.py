@@ -106,6 +106,22 @@ def test_a_repetition_gets_a_response_that_had_to_wait_for_the_database(stack, c
         assert (request.send().json(), request.count()) == (first.result().json(), 1)
 
 
+def test_a_late_repetition_of_an_opt_in_does_not_undo_an_opt_out(centre):
+    entry = {"channel": "email", "address": centre.email("kim")}
+    headers = {"Idempotency-Key": uuid.uuid4().hex}
+
+    def opt_in():
+        return centre.admin.request("POST", "/consents", entry | {"state": "optedIn"}, headers=headers)
+
+    with refusing(centre.stack, "INSERT ON consents", "true"):
+        refused(opt_in(), 500)
+    first = opt_in().json()
+    centre.admin.post("/consents", entry | {"state": "optedOut"})
+
+    assert (first["state"], opt_in().json()) == ("optedIn", first)
+    assert [one["state"] for one in centre.admin.get("/consents", q=entry["address"])["items"]] == ["optedOut"]
+
+
 def test_a_repetition_may_be_compressed(centre):
     request = NewSecret(centre)
     first = request.send()

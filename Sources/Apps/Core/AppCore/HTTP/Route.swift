@@ -73,7 +73,6 @@ package struct Route: Sendable {
         self.statuses = statuses
         let isKeyed = method == .post && access.security.needsUser
         let isRecorded = isKeyed && !RepeatableRoutes.contains(path)
-        let runsInOutage = RepeatableRoutes.runsInOutage(path)
         self.isKeyed = isKeyed
         handle = { call in
             let identity = try await access.check(call)
@@ -83,7 +82,7 @@ package struct Route: Sendable {
             guard IdempotencyKey.isValid(key) else { throw Problem.malformed(IdempotencyKey.rule + ".") }
             guard isRecorded else { return try await handler(call, identity) }
             let user = if let user = identity as? Principal { user } else { try await call.principal() }
-            return try await call.once(for: user, runsInOutage: runsInOutage) { try await handler(call, identity) }
+            return try await call.once(for: user, route: path) { try await handler(call, identity) }
         }
     }
 

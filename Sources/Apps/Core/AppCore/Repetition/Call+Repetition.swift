@@ -15,24 +15,26 @@ extension Call {
     package var idempotencyKey: String? { request.headers[.idempotencyKey] }
 
     /// Runs a handler at most once for the request's `Idempotency-Key`, and gives a repetition the first response.
-    /// - Parameter runsInOutage: runs the handler also while the key cannot be looked up.
-    func once(
-        for user: Principal, runsInOutage: Bool, _ handler: () async throws -> Response
-    ) async throws -> Response {
+    /// - Parameter route: the path with its placeholders.
+    func once(for user: Principal, route: String, _ handler: () async throws -> Response) async throws -> Response {
         guard let key = idempotencyKey else { return try await handler() }
         let log = RequestLog(key: key, user: user.id, path: request.uri.path, services)
+        let restarts = RepeatableRoutes.restarts(route)
         let deadline = ContinuousClock.now + Self.firstRequestWait
         while ContinuousClock.now < deadline {
             switch try await claim(log) {
             case nil:
                 // The database can be back before the handler writes, and the request can be a repetition.
-                guard runsInOutage else { throw DatabaseError.unavailable("a key cannot be looked up") }
+                guard RepeatableRoutes.runsInOutage(route) else {
+                    throw DatabaseError.unavailable("a key cannot be looked up")
+                }
                 return try await handler()
-            case .claimed: return try await run(handler, recordingIn: log)
+            case .claimed: return try await run(handler, recordingIn: log, restarts: restarts)
             case .finished(let outcome): return try await replay(outcome)
             case .running: try await Task.sleep(for: Self.firstRequestPoll)
             }
         }
+        if restarts { return try await handler() }
         throw Problem(
             .outcomeUnknown,
             "The first request with this Idempotency-Key is still running, or its server has stopped. Repeat it "
@@ -57,7 +59,9 @@ extension Call {
         return state
     }
 
-    private func run(_ handler: () async throws -> Response, recordingIn log: RequestLog) async throws -> Response {
+    private func run(
+        _ handler: () async throws -> Response, recordingIn log: RequestLog, restarts: Bool
+    ) async throws -> Response {
         bodyChecksum = BodyChecksum()
         var response: Response
         do {
@@ -67,7 +71,7 @@ extension Call {
             var isDoubtful = [500, 504].contains(Problem(error).status)
             if case DatabaseError.unavailable = error { isDoubtful = true }
             let detail = "was interrupted, and may have taken effect. Check that before you send it with a new key."
-            await record(isDoubtful ? try await outcome(ofProblem: detail) : nil, in: log)
+            await record(isDoubtful && !restarts ? try await outcome(ofProblem: detail) : nil, in: log)
             throw error
         }
         if response.status.code >= 400 {
