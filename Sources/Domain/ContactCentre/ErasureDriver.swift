@@ -170,7 +170,7 @@ public struct ErasureDriver: Sendable {
     private func unlinkKeptConversations(of erasure: Erasure, in list: ErasureReply) async throws {
         for customer in erasure.customers.filter(list.keepingConversations.contains) where try await !isHeld([customer])
         {
-            for id in try await linkedConversations(of: customer) {
+            for id in try await system.conversations(linkedTo: customer) {
                 try await system.reading(id.entity) {
                     try await system.conversation(id).unlink(from: customer, dropping: [])
                 }
@@ -303,7 +303,7 @@ public struct ErasureDriver: Sendable {
         of customer: CustomerView
     ) async throws -> (named: Set<ConversationID>, begun: Set<ConversationID>) {
         var (named, begun) = (Set(customer.history.open), Set<ConversationID>())
-        named.formUnion(try await linkedConversations(of: customer.id))
+        named.formUnion(try await system.conversations(linkedTo: customer.id))
         var place = ArchivePlace.end
         let unlinked = customer.history.unlinked
         while true {
@@ -317,12 +317,6 @@ public struct ErasureDriver: Sendable {
             guard let last = page.last else { return (named, begun) }
             place = last.place
         }
-    }
-
-    /// A conversation can outlast its journey events, for example if it is protected.
-    private func linkedConversations(of customer: CustomerID) async throws -> [ConversationID] {
-        guard node.format >= .v24 else { return [] }
-        return try await ConversationDirectory(system: system).allIDs(matching: IndexQuery(.customer(customer)))
     }
 
     /// - Returns: whether all disks are now free of the data from before the erasure.

@@ -23,7 +23,7 @@ public struct IdentifierState: Entity, Equatable {
     public static let sharerLimit = 10_000
     /// The most holders that are stored. Concurrent writes and earlier releases' data can exceed ``sharerLimit``.
     public static let holderLimit = 12_000
-    /// Beyond this limit the oldest mention is dropped, and an erasure no longer finds that conversation.
+    /// Beyond this limit the oldest mention is dropped, and only the shards' indexes lead to that conversation.
     public static let mentionLimit = 1_000
     /// After this time the customer is asked whether the write has happened.
     public static let reservationTime = TimeSpan.seconds(15)

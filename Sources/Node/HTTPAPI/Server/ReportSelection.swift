@@ -7,8 +7,9 @@ import Routing
 struct ReportSelection {
     /// The journey route returns the rest.
     private static let eventLimit = 10_000
+    private static let conversationLimit = 10_000
 
-    /// False if the limit was reached, or something belongs to a division that the caller does not have.
+    /// False if a limit was reached, or something belongs to a division that the caller does not have.
     private(set) var isWhole = true
     private(set) var omitsUnverified = false
 
@@ -43,14 +44,18 @@ struct ReportSelection {
         return events
     }
 
-    /// Returns the conversations that ``journey(_:)`` has found, and anonymous ones with the customer's identifiers.
+    /// Returns the linked conversations, and anonymous ones with the customer's identifiers.
     /// The latter's anonymous tasks count too.
     mutating func conversations() async throws -> [ConversationView] {
         let members = group.members.map(\.id)
+        for id in members {
+            let linked = try await services.system.conversations(linkedTo: id)
+            named.formUnion(linked)
+        }
         var mentioning = try await services.system.conversations(mentioning: group.whole.identifiers, heldBy: members)
         var views: [ConversationView] = []
         var remaining = named.union(mentioning).sorted()[...]
-        while let id = remaining.popFirst() {
+        while views.count < Self.conversationLimit, let id = remaining.popFirst() {
             guard let view = try await ConversationRoutes.view(id, services),
                 // An integration can name any conversation in an event.
                 view.work.identification.customer.map(members.contains) ?? mentioning.contains(id),
@@ -61,6 +66,7 @@ struct ReportSelection {
                 if mentioning.insert(task).inserted, !named.contains(task) { remaining.append(task) }
             }
         }
+        if !remaining.isEmpty { isWhole = false }
         return views
     }
 

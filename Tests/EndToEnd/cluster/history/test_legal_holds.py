@@ -190,6 +190,29 @@ def test_a_hold_covers_more_anonymous_conversations_than_their_number_lists():
         assert listed == chats
 
 
+def test_an_export_and_an_erasure_reach_more_anonymous_conversations_than_their_number_lists():
+    def ended_chat(number):
+        id = api.post("/conversations", {"mediaType": "chat", "queue": "mail", "customer": {"phone": number}})["id"]
+        api.post(f"/conversations/{id}/end")
+        return id
+
+    def is_erased(id):
+        return "erasedAt" in api.get(f"/conversations/{id}")
+
+    with Nodes(1, shards=1, evictAfterSeconds=0) as nodes:
+        api, phone = configure(nodes), "+493012345678"
+        stranger, chats = ended_chat("+493087654321"), [ended_chat(phone) for _ in range(1_001)]
+        nodes.wait_until_evicted(1_002)
+        path = f"/customers/{api.post('/customers', {'phones': [phone]})['id']}"
+
+        report = api.get(f"{path}/report")
+        assert {each["id"] for each in report["conversations"]} == set(chats) and report["isWhole"]
+
+        api.delete(path)
+        until_equal(lambda: api.request("GET", path).status_code, 404, seconds=180)
+        assert [id for id in [stranger, *chats] if not is_erased(id)] == [stranger]
+
+
 def test_a_protected_conversation_outlasts_its_journey_but_not_an_erasure():
     with Nodes(1, shards=1, test_clock=True, evictAfterSeconds=0) as nodes:
         api = configure(nodes)
@@ -203,6 +226,7 @@ def test_a_protected_conversation_outlasts_its_journey_but_not_an_erasure():
 
         pass_until_deleted(nodes, free)
         assert kept.data() == [messages, history, []]
+        assert [each["id"] for each in api.get(f"{kept.path}/report")["conversations"]] == [kept.mail, kept.item]
 
         api.delete(f"/conversations/{kept.item}/protection")
         until_equal(kept.data, [messages, None, []])
