@@ -9,8 +9,8 @@ import pytest
 from support.crm import try_action
 from support.crm_vendors import PEOPLE, Dynamics, Salesforce, Zendesk
 from support.crms.servers import ServiceNow
-from support.feed import sql
 from support.processes import ROOT
+from support.retention import run_job
 
 
 def install(centre, vendor):
@@ -102,8 +102,6 @@ def test_an_upgrade_replaces_the_throttled_search_of_dynamics_unless_a_user_has_
     pattern = "{{input.phone.phoneSpellings()[0].split('').join('%')}}"
     columns = ["telephone1", "telephone2", "telephone3", "mobilephone"]
     released = "statecode eq 0 and (" + " or ".join(f"contains({name},'{pattern}')" for name in columns) + ")"
-    source = (ROOT / "Sources/Apps/Automation/DataActions/TemplateMigrations.swift").read_text()
-    migration = re.search(r'dynamicsPhoneSearch = #"""(.+?)"""#', source, re.DOTALL)[1]
     with Dynamics() as vendor:
         action = install(centre, vendor)[1]
         path = f"/data-actions/{action}"
@@ -114,6 +112,6 @@ def test_an_upgrade_replaces_the_throttled_search_of_dynamics_unless_a_user_has_
             old["rest"]["query"][1] |= {"quoting": "odata", "value": stored}
             centre.admin.put(path, old)
 
-            sql(stack, migration)
+            run_job(stack, "dataActions.templates")
 
             assert centre.admin.get(path) == (current if is_replaced else old)
