@@ -19,7 +19,8 @@ extension APIServices {
 }
 
 extension CentreChange.What {
-    /// Whether the change deletes a document, takes it away from a division, or takes a medium from a queue.
+    /// Whether the change deletes a document, takes it away from a division, takes a medium from a queue or an
+    /// attribute from a worktype, or publishes a table with another schema, whose outputs can have other types.
     fileprivate func withdrawsSomething(from centre: CentreState) -> Bool {
         func moves(from old: String?, to new: String) -> Bool { old != nil && old != new && !new.isEmpty }
         switch self {
@@ -28,9 +29,14 @@ extension CentreChange.What {
             return moves(from: old.division, to: queue.division) || !old.media.allSatisfy(queue.media.contains)
         case .serviceLine(let id, let line?):
             return moves(from: centre.serviceLines[id]?.document.division, to: line.division)
-        case .rules(let id, let record?): return moves(from: centre.rules[id]?.document.division, to: record.division)
+        case .rules(let id, let record?):
+            guard let old = centre.rules[id]?.document else { return false }
+            if let schema = old.latest?.schema, schema.content != record.latest?.schema?.content { return true }
+            return moves(from: old.division, to: record.division)
         case .worktype(let id, let type?):
-            return moves(from: centre.worktypes[id]?.document.division, to: type.division)
+            guard let old = centre.worktypes[id]?.document else { return false }
+            let names: Set<String> = Set(type.attributes.map(\.name))
+            return moves(from: old.division, to: type.division) || old.attributes.contains { !names.contains($0.name) }
         case .workbin(let id, let bin?): return moves(from: centre.workbins[id]?.document.division, to: bin.division)
         default: return isRemoval
         }

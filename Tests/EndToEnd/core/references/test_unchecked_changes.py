@@ -3,6 +3,7 @@
 import pytest
 
 from support.api import Api, refused
+from support.decision_tables import ATTRIBUTES, Table
 from support.references import Routing, changed, would_break
 from support.tandemctl import Tandemctl
 from support.waiting import until
@@ -33,6 +34,33 @@ def test_a_node_refuses_what_could_break_a_widget(centre, node):
 
     assert (node.get(queue), node.get(table)) == before
     assert node.put(queue, changed(centre, "queues", routing.general, name="Renamed"))["name"] == "Renamed"
+
+
+def test_a_node_publishes_new_rows_but_no_new_type_of_an_output(centre, node):
+    table = Table(node, centre.division)
+    table.publish([["-", "Gold"]])
+    table.publish([["-", "Silver"]])
+    table.publish_schema([each | {"type": "integer"} if each["name"] == "tier" else each for each in ATTRIBUTES])
+    table.save([["-", "1"]])
+
+    assert ADVICE in refused(node.request("POST", f"{table.path}/publish"), 409)["detail"]
+    assert table.evaluate({"amount": 1})["outputs"] == {"tier": "Silver"}
+
+    centre.admin.post(f"{table.path}/publish")
+    assert table.evaluate({"amount": 1})["outputs"] == {"tier": 1}
+
+
+def test_a_node_adds_an_attribute_to_a_worktype_but_removes_none(centre, node):
+    def worktype(*names):
+        attributes = [{"name": name, "type": "text"} for name in names]
+        return {"name": "Claim", "division": centre.division, "attributes": attributes}
+
+    path = f"/worktypes/{centre.id('claim')}"
+    node.put(path, worktype("policy"))
+    node.put(path, worktype("policy", "region"))
+
+    assert ADVICE in refused(node.request("PUT", path, worktype("region")), 409)["detail"]
+    assert [each["name"] for each in node.get(path)["attributes"]] == ["policy", "region"]
 
 
 def test_tandemctl_needs_force_on_a_node(stack, centre, node, tmp_path):
