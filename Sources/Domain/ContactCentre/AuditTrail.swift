@@ -25,6 +25,11 @@ enum AuditTrail: Equatable {
 
     var name: String { entity.key }
 
+    var customer: CustomerID? {
+        guard case .accesses(let customer) = self else { return nil }
+        return customer
+    }
+
     /// The entity that archives restored entries.
     var entity: EntityID {
         switch self {

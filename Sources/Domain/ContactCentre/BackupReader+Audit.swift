@@ -23,7 +23,8 @@ extension BackupReader {
             let found = try await node.archived(of: kind, in: shard, after: key, position)
             for (key, entries) in Dictionary(grouping: found, by: \.key).sorted(by: { $0.key < $1.key }) {
                 guard let trail = AuditTrail(of: EntityID(kind, key)) else { continue }
-                records += Self.batches(of: entries.map(\.entry)).map { .init(.audit, id: trail.name, content: $0) }
+                let kept = try await unexpired(entries.map(\.entry), of: trail)
+                records += Self.batches(of: kept).map { .init(.audit, id: trail.name, content: $0) }
             }
             if found.isEmpty { number += 1 }
             key = found.last?.key ?? ""
@@ -32,5 +33,15 @@ extension BackupReader {
         }
         let rest = BackupPlace.Rest(time: position.time, number: position.number)
         return (records, BackupPlace(.audit, after: "\(number) \(key)", rest: rest))
+    }
+
+    private func unexpired(_ entries: [ArchivedEntry], of trail: AuditTrail) async throws -> [ArchivedEntry] {
+        guard var expiry = auditExpiry else { return entries }
+        var kept: [ArchivedEntry] = []
+        for entry in entries {
+            let time = Instant(microseconds: entry.place.time)
+            if try await expiry.keeps(time, accessing: trail.customer) { kept.append(entry) }
+        }
+        return kept
     }
 }

@@ -24,17 +24,21 @@ public struct BackupReader: Sendable {
     /// Records of one entity, and the position of its remaining archive entries.
     private typealias Part = (records: [BackupRecord], rest: BackupPlace.Rest?)
 
+    let auditExpiry: AuditExpiry?
     private let system: TandemSystem
     private let unreadable: @Sendable (String) throws -> Void
     private var node: ClusterNode { system.node }
     private var store: KeyStore { KeyStore(system) }
 
-    /// - Parameter unreadable: gets the id of each entity that no replica can read. Unless it throws, that is left out.
+    /// - Parameters:
+    ///   - auditExpiry: leaves out the audit entries whose period is over.
+    ///   - unreadable: gets the id of each entity that no replica can read. Unless it throws, that is left out.
     public init(
-        _ system: TandemSystem,
+        _ system: TandemSystem, auditExpiry: AuditExpiry? = nil,
         unreadable: @escaping @Sendable (String) throws -> Void = { _ in throw CallError.notExecuted(.unreadable) }
     ) {
         self.system = system
+        self.auditExpiry = auditExpiry
         self.unreadable = unreadable
     }
 

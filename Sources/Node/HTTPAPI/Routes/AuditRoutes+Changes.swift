@@ -1,4 +1,5 @@
 import Cluster
+import ContactCentre
 internal import JSONDocuments
 import Primitives
 import Routing
@@ -31,10 +32,12 @@ extension AuditRoutes {
         var entries = ArchiveList(sources, after: try request.archiveCursor(), count: 200, services.node)
         var (items, next): ([JSONValue], ArchiveList.Cursor?) = ([], nil)
         var (scanned, returned) = (0, 0)
+        let expiry = services.auditExpiry
         for _ in 0..<scanLimit {
             guard let item = try await entries.next() else { return .page(items, nil, asOf: began) }
             let change = try AuditedChangeBody(item)
             if let from, change.time < from { return .page(items, nil, asOf: began) }
+            if expiry.isOver(change.time) { return .page(items, nil, asOf: began) }
             guard items.count < limit, returned < pageBytes, scanned < scanBytes else { break }
             scanned += item.content.count
             next = item.cursor

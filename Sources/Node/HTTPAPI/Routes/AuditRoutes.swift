@@ -57,10 +57,12 @@ enum AuditRoutes {
         let (limit, from) = (Paging(request).limit, try request.time("from"))
         var entries = try await list(of: customer, after: request.archiveCursor(), count: min(limit, 200), services)
         var (items, next): ([JSONValue], ArchiveList.Cursor?) = ([], nil)
+        var expiry = services.auditExpiry
         while items.count < limit {
             guard let item = try await entries.next() else { return .page(items, nil, asOf: began) }
             let entry = try AuditEntry(decoding: item.content)
             if let from, entry.time < from { return .page(items, nil, asOf: began) }
+            guard try await expiry.keeps(entry.time, accessing: customer) else { return .page(items, nil, asOf: began) }
             items.append(view(entry, of: item.entity.key))
             next = item.cursor
         }
@@ -73,10 +75,12 @@ enum AuditRoutes {
         var entries = ArchiveList(
             [AuditState.supervision], after: try request.archiveCursor(), count: 200, services.node)
         var (items, next): ([JSONValue], ArchiveList.Cursor?) = ([], nil)
+        let expiry = services.auditExpiry
         for _ in 0..<scanLimit where items.count < limit {
             guard let item = try await entries.next() else { return .page(items, nil, asOf: began) }
             let intervention = try Intervention(decoding: item.content)
             if let from, intervention.entry.time < from { return .page(items, nil, asOf: began) }
+            if expiry.isOver(intervention.entry.time) { return .page(items, nil, asOf: began) }
             if isMeant(intervention, by: request) {
                 items.append(view(intervention, reason: try await reason(of: intervention, services)))
             }

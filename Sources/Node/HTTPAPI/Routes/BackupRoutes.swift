@@ -75,7 +75,7 @@ enum BackupRoutes {
             services.logger.notice("a backup is read", metadata: ["tandem.by": "\(request.principal.subject)"])
         }
         let unreadable = UnreadableItems(isStrict: request.query["skipUnreadable"] != "true")
-        let reader = BackupReader(services.system) { try unreadable.add($0) }
+        let reader = BackupReader(services.system, auditExpiry: services.auditExpiry) { try unreadable.add($0) }
         let (records, next) = try await reader.page(after: place ?? .start)
         // On the last page, because reading the others may have uncovered a gap.
         let gaps = next == nil ? try await gapRecords(naming: unreadable, services) : []

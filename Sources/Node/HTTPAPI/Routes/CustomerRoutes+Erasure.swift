@@ -114,11 +114,14 @@ extension CustomerRoutes {
     ) async throws -> (items: [JSONValue], isWhole: Bool) {
         var list = try await AuditRoutes.list(of: id, after: .start, count: 200, services)
         var items: [JSONValue] = []
-        while items.count < reportedAccesses, let item = try await list.next() {
-            items.append(AuditRoutes.view(try AuditEntry(decoding: item.content), of: item.entity.key))
+        var expiry = services.auditExpiry
+        while let item = try await list.next() {
+            let entry = try AuditEntry(decoding: item.content)
+            guard try await expiry.keeps(entry.time, accessing: id) else { break }
+            guard items.count < reportedAccesses else { return (items, false) }
+            items.append(AuditRoutes.view(entry, of: item.entity.key))
         }
-        let isWhole = try await list.next() == nil
-        return (items, isWhole)
+        return (items, true)
     }
 
     private static func report(_ request: APIRequest, _ services: APIServices) async throws -> APIAnswer {

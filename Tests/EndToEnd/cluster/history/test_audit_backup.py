@@ -57,6 +57,41 @@ def test_a_restore_brings_back_each_entry_once_and_the_next_backup_has_it_too(tm
             nodes.backup("create", folder)
 
 
+def test_a_restored_entry_expires_with_its_original_unless_a_hold_covers_it(tmp_path):
+    day = 86_400
+    with Nodes(1, shards=1, test_clock=True, journeyDays=10) as nodes:
+        api = nodes.apis["n1"]
+        free, held = (api.post("/customers", {"name": name})["id"] for name in ("Free", "Held"))
+        api.call("PATCH", f"/customers/{free}", {"name": "Renamed"})
+        api.put(f"/customers/{held}/legal-hold", {"reason": "Case 17"})
+        api.put("/queues/sales", {"name": "Sales"})
+        api.post(f"/conversations/{api.post('/conversations', {'mediaType': 'chat', 'queue': 'sales'})['id']}/end")
+        queries = [{"customer": held}, {"customer": free}, {}, {"changes": "configuration"}]
+        before = [audit(api, **query) for query in queries]
+        assert all(before)
+        nodes.backup("create", tmp_path)
+
+    def remaining():
+        return [
+            [entry for entry in audit(api, **query) if entry in old] for query, old in zip(queries, before, strict=True)
+        ]
+
+    with Nodes(1, shards=1, test_clock=True, journeyDays=10) as nodes:
+        api = nodes.apis["n1"]
+        nodes.advance(8 * day)
+        nodes.backup("restore", tmp_path, "--yes")
+        assert remaining() == before
+
+        nodes.advance(3 * day)
+        assert remaining() == [before[0], [], [], []]
+        later = tmp_path / "later"
+        later.mkdir()
+        nodes.backup("create", later)
+        records = map(json.loads, (later / "backup.jsonl").read_text().splitlines())
+        trails = {each["id"] for each in records if each.get("kind") == "audit"}
+        assert trails & {held, free, "supervision"} == {held}
+
+
 def test_a_record_that_is_no_part_of_its_trail_is_refused(tmp_path):
     with Nodes(1, shards=1) as nodes:
         api = nodes.apis["n1"]
