@@ -193,17 +193,6 @@ extension QueuedTicket {
     }
 }
 
-extension CascadeStep {
-    /// Returns the skill requests that remain after this step.
-    fileprivate func relaxed(_ asked: [SkillRequest]) -> [SkillRequest] {
-        asked.filter { !dropSkills.contains($0.skill) && !(dropSupplementary && $0.isSupplementary) }.map { request in
-            var request = request
-            request.minimum = request.minimum.map { $0 - min($0, lowerMinimumBy) }
-            return request
-        }
-    }
-}
-
 extension Openings {
     fileprivate init(_ rules: RoutingRules, left: [Ring], opened: [String]) {
         if case .bullseye = rules.method { ring = left.count + 1 }

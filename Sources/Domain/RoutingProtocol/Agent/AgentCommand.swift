@@ -142,6 +142,12 @@ public struct AgentView: Sendable, Equatable, WireValue {  // wire: since=23
         return MediaType.allCases.filter { hasRoom(for: $0, nil) && !(isOnPhone && [.voice, .callback].contains($0)) }
     }
 
+    /// Returns whether the agent could be offered such an interaction once the assigned work has ended.
+    package func takes(_ media: MediaType, _ label: String?) -> Bool {
+        let empty = Capacity([], Utilization().overridden(by: settings.utilization))
+        return onQueue && !notResponding && empty.free(media, label) > 0
+    }
+
     /// Returns whether one more interaction fits beside the assigned work. Ignores the agent's availability.
     public func fits(_ media: MediaType, _ label: String?) -> Bool {
         Capacity(slots, Utilization().overridden(by: settings.utilization)).free(media, label) > 0

@@ -59,7 +59,7 @@ enum DirectoryRoutes {
             id != view.owner && id != principal.agent && matches(id.key, agent.document.name, agent.document.division)
         }
         let listed = byName(queues, name: \.name, key: \.key).prefix(limit)
-        let staffing = try await staffing(of: listed.map(\.0), except: view.owner, centre, services)
+        let staffing = try await staffing(of: listed.map(\.0), for: work, except: view.owner, centre, services)
         let queueItems = try await read(listed) { id, queue -> JSONValue in
             .fields([
                 "id": .text(id.key), "name": .text(queue.name), "waiting": try await waiting(in: id, services),
@@ -90,12 +90,16 @@ enum DirectoryRoutes {
             ])
     }
 
-    /// Counts the members of each queue who take offers. Leaves out the largest queues if the members are too many.
+    /// Counts the members of each queue who could take the work. Leaves out the largest queues if they are too many.
     private static func staffing(
-        of queues: [QueueID], except owner: AgentID?, _ centre: CentreState, _ services: APIServices
+        of queues: [QueueID], for work: NewConversation, except owner: AgentID?, _ centre: CentreState,
+        _ services: APIServices
     ) async throws -> [QueueID: Int] {
-        let rosters = queues.map { queue in
-            (queue: queue, members: (centre.members[queue]?.document ?? []).map(\.agent).filter { $0 != owner })
+        let rosters = queues.map { queue -> (queue: QueueID, members: [AgentID]) in
+            let needed: [SkillRequest] = centre.queues[queue]?.document.routing.lasting(work.routing.skills) ?? []
+            let members: [AgentID] = (centre.members[queue]?.document ?? []).map(\.agent)
+            let able = members.filter { $0 != owner && centre.agents[$0]?.document.skills.satisfies(needed) == true }
+            return (queue, able)
         }
         var agents: Set<AgentID> = []
         var counted: [QueueID: [AgentID]] = [:]
@@ -106,7 +110,7 @@ enum DirectoryRoutes {
         }
         let order = agents.sorted()
         let takesOffers = try await read(order.map { ($0, ()) }) { id, _ -> JSONValue in
-            .flag(try await services.live(id).map { $0.onQueue && !$0.notResponding } ?? false)
+            .flag(try await services.live(id)?.takes(work.media, work.label) ?? false)
         }
         let present = Set(zip(order, takesOffers).filter { $0.1 == true }.map(\.0))
         return counted.mapValues { $0.count(where: present.contains) }

@@ -31,7 +31,7 @@ extension Schema {
                             .required("id", .identifier), .required("name", anyText), waitingNow,
                             .optional(
                                 "agentsOnQueue", .count,
-                                "Members who take offers, without the owner. Absent if too many to count."
+                                "Members on queue who could take it, without the owner. Absent if too many to count."
                             ),
                         ])),
                 "The queues that take the conversation's media type, by name."),

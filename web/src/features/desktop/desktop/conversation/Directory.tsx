@@ -15,7 +15,7 @@ import type { Target } from "./commands";
 export interface DirectoryItem extends PickItem {
   target: Target | { number: string };
   isReachable: boolean;
-  /** A queue in which no other agent takes offers. */
+  /** A queue in which no other agent on queue could take the conversation. */
   isUnstaffed?: boolean;
 }
 
