@@ -62,10 +62,13 @@ package struct TableReading: StreamingTask {
     }
 
     private func parsedInChild(_ upload: TemporaryFile) throws -> TableFile {
+        // Few copies of text are larger than this. The real size is known only afterwards.
+        try upload.reserveCopy(of: 2 * upload.size)
         guard let (output, records) = try performInChild(onFile: upload.handle) else {
             throw Refusal(cause: Self.tooComplex)
         }
         defer { try? records.close() }
+        try upload.reserveCopy(of: Int(records.seekToEnd()))
         switch output {
         case .read(let format): return try TableFile(copy: records.fileDescriptor, format: format)
         case .refused(let cause, let sheets): throw Refusal(cause: cause, sheets: sheets)

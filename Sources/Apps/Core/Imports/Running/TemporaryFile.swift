@@ -4,12 +4,13 @@ import Synchronization
 
 /// A file without a name, so that neither a crash nor an erasure leaves its content behind.
 final class TemporaryFile: Sendable {
-    private static let budget = TransferBudget(total: 6 << 30, perClient: 4 << 30)
+    private static let budget = TransferBudget(total: 12 << 30, perClient: 8 << 30)
     private static let reservationSize = 32 << 20
 
     let handle: FileHandle
     private let owner: String
     private let state = Mutex<(size: Int, reservations: [TransferBudget.Reservation])>((0, []))
+    private let copy = Mutex<TransferBudget.Reservation?>(nil)
 
     var path: String { "/proc/self/fd/\(handle.fileDescriptor)" }
     var size: Int { state.withLock { $0.size } }
@@ -31,6 +32,13 @@ final class TemporaryFile: Sendable {
             do { try handle.write(contentsOf: bytes) } catch { throw Self.unwritable }
             state.size += bytes.count
         }
+    }
+
+    /// Counts a copy of its records in the budget while this file exists. It replaces an earlier size.
+    func reserveCopy(of bytes: Int) throws {
+        copy.withLock { $0 = nil }
+        let reservation = try Self.budget.reserve(bytes, for: owner)
+        copy.withLock { $0 = reservation }
     }
 
     func read(from offset: Int, limit: Int) throws -> [UInt8] {
