@@ -18,11 +18,13 @@ enum HTMLTree {
     /// Gumbo fails assertions when these are misnested, which would end the process. They become unknown elements.
     static let unsafeTags = ["svg", "math", "template", "select", "isindex", "frameset"]
 
-    /// Returns false if the HTML is over the budget, without a visit, or as soon as it is nested too deeply.
-    /// - Parameter skips: leaves out an element with all its content.
+    /// Returns false if the HTML is over the budget, without a visit, or as soon as it is too deep or too large.
+    /// - Parameters:
+    ///   - sizeLimit: on the sum of the elements' `size`.
+    ///   - skips: leaves out an element with all its content.
     static func walk(
-        _ html: [UInt8], seconds: Double = secondsLimit, depthLimit: Int = .max, skipping skips: (String) -> Bool,
-        visit: (Step) -> Void
+        _ html: [UInt8], seconds: Double = secondsLimit, depthLimit: Int = .max, sizeLimit: Int = .max,
+        skipping skips: (String) -> Bool, visit: (Step) -> Void
     ) -> Bool {
         let bytes = withoutUnsafeTags(html)
         let arena = UnsafeMutableRawPointer.allocate(byteCount: memoryLimit, alignment: 8)
@@ -30,6 +32,7 @@ enum HTMLTree {
         guard let root = gumbo_parse_within(bytes, bytes.count, arena, memoryLimit, seconds) else { return false }
         var stack: [(node: Node, isEnd: Bool)] = [(root, false)]
         var depth = 0
+        var size = 0
         while let (node, isEnd) = stack.popLast() {
             let type = node.pointee.type
             if type == GUMBO_NODE_TEXT || type == GUMBO_NODE_WHITESPACE { visit(.text(node.pointee.v.text.text)) }
@@ -38,7 +41,8 @@ enum HTMLTree {
             let tag = String(cString: gumbo_normalized_tagname(element.tag))
             guard !skips(tag) else { continue }
             depth += isEnd ? -1 : 1
-            guard depth <= depthLimit else { return false }
+            if !isEnd { size += element.size }
+            guard depth <= depthLimit, size <= sizeLimit else { return false }
             visit(isEnd ? .close(element, tag: tag) : .open(element, tag: tag))
             guard !isEnd else { continue }
             stack.append((node, true))
@@ -62,6 +66,16 @@ enum HTMLTree {
 }
 
 extension GumboElement {
+    /// The least number of bytes in which its start tag can be written, without the names of attributes.
+    fileprivate var size: Int {
+        var bytes = 3
+        for case let entry? in UnsafeBufferPointer(start: attributes.data, count: Int(attributes.length)) {
+            let stored = entry.assumingMemoryBound(to: GumboAttribute.self).pointee
+            bytes += 2 + Int(strlen(stored.value))
+        }
+        return bytes
+    }
+
     /// Returns the value of an attribute, with its character references decoded.
     func attribute(_ name: String) -> String? {
         var list = attributes

@@ -16,6 +16,8 @@ package struct SafeHTML: Sendable {
     package static let quoteStyle = "margin:0 0 0 .8ex;border-left:2px solid #ccc;padding-left:1ex"
     /// The most elements inside each other. Browsers and mail programs flatten or hang on far deeper pages.
     package static let depthLimit = 256
+    /// The bytes by which the tags may exceed twice the source. Each paragraph repeats the unclosed elements.
+    private static let growthLimit = 256 << 10
     /// The attributes that hold a user's words.
     private static let wordAttributes = ["alt", "href"]
 
@@ -26,14 +28,15 @@ package struct SafeHTML: Sendable {
 
     init() {}
 
-    /// Returns nil if the HTML is over the parser's budget, or nested beyond ``depthLimit``.
+    /// Returns nil if the HTML is over the parser's budget, nested beyond ``depthLimit``, or grows too much.
     /// - Parameter keepsLayout: also keeps tables, colours and styles, which can hide text from a reader.
     package init?(_ html: String, keepsLayout: Bool) {
         var sanitizer = Sanitizer(keepsLayout: keepsLayout)
-        let isRead = HTMLTree.walk(Array(html.utf8), depthLimit: Self.depthLimit, skipping: Sanitizer.dropped.contains)
-        {
-            sanitizer.take($0)
-        }
+        let bytes = Array(html.utf8)
+        let isRead = HTMLTree.walk(
+            bytes, depthLimit: Self.depthLimit, sizeLimit: 2 * bytes.count + Self.growthLimit,
+            skipping: Sanitizer.dropped.contains
+        ) { sanitizer.take($0) }
         guard isRead else { return nil }
         self = sanitizer.result
     }

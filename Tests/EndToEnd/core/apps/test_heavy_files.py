@@ -5,7 +5,7 @@ import smtplib
 
 import pytest
 
-from support.api import refused
+from support.api import pointers, refused
 from support.channels import ChannelAgent
 from support.documents import BYTES
 from support.fixtures import own_stack
@@ -100,3 +100,19 @@ def test_a_page_of_millions_of_lines_is_refused_for_its_length(knowledge):
     response = knowledge.upload(knowledge.base(articles={}), "long.md", b"First" + b"\n" * 2_000_000 + b"Last")
 
     assert response.status_code == 422 and "50000" in response.text.replace(",", "")
+
+
+def test_a_long_name_is_not_repeated_for_each_refused_value_below_it(centre):
+    name = "n" * 20_000
+
+    response = centre.agent("Ann").api.request("PUT", "/mail-signature", {"text": "", name: ["\0"] * 5_000})
+
+    assert pointers(response) == [f"/{name}", f"/{name}/0"]
+
+
+def test_html_whose_unclosed_element_would_be_repeated_to_megabytes_is_refused(centre):
+    html = f'<p><font face="{"x" * 20_000}">' + "x<p>" * 500
+
+    response = centre.agent("Ann").api.request("PUT", "/mail-signature", {"text": "", "html": html})
+
+    assert pointers(response) == ["/html"]

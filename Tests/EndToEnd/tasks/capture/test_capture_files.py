@@ -153,3 +153,28 @@ def test_written_dates_and_numbers_read_back_and_noise_gets_a_result(capture, wo
     assert [datetime.fromisoformat(item["dueDate"]) for item in items] == times
     assert [item["attributes"]["amount"] for item in items] == amounts
     assert {task["state"] for task in tasks} <= {"created", "failed"}
+
+
+COSTLY_JSON = {
+    "2000000 values": lambda: ('{"name":"A","skills":[' + "0," * 29_999 + "0]}\n") * 70,
+    "200 characters": lambda: json.dumps({"name": "A", "links": [{"n" * 201: [1, 2]}]}),
+    "split it": lambda: json.dumps({f"{index:0200}": "1,5" for index in range(200)}) + "\n{}" * 10_000,
+}
+
+
+@pytest.mark.parametrize("cause", COSTLY_JSON)
+def test_json_that_would_cost_far_more_than_its_size_is_refused(capture, cause):
+    capture.save()
+
+    response = capture.source.request("POST", f"{capture.path}/imports", content=COSTLY_JSON[cause]())
+
+    assert cause in refused(response, 422, "unreadable-tasks")["detail"]
+
+
+def test_a_row_with_thousands_of_skills_fails_alone(capture):
+    capture.save()
+
+    many, plain = capture.batch(json.dumps([{"name": "A", "skills": list(range(5_000))}, {"name": "B"}]))
+
+    assert "more than 100 items" in many["errors"][0]["detail"]
+    assert plain["state"] == "created"

@@ -23,6 +23,7 @@ struct MailSignature: APIModel {
         },
         Route(.put, "/mail-signature", "Set your email signature", access: .permission(.useDesktop)) {
             (call: Call, user: Principal, written: MailSignature) in
+            try await written.checkHTML()
             let signature = try await written.filling([:])
             try await ComposerStore(database: call.services.database).setSignature(signature, of: user.id)
             return signature
@@ -32,8 +33,12 @@ struct MailSignature: APIModel {
     let text: String
     var html: String?
 
-    func problems() -> [FieldProblem] {
-        Self.problems(of: text, at: "/text") + Self.problems(ofHTML: html, at: "/html")
+    func problems() -> [FieldProblem] { Self.problems(of: text, at: "/text") }
+
+    private func checkHTML() async throws {
+        guard let html else { return }
+        let found = try await FileWork.forSize(html.utf8.count).run { Self.problems(ofHTML: html, at: "/html") }
+        guard found.isEmpty else { throw Problem.invalid(found) }
     }
 
     static func problems(of text: String, at pointer: String) -> [FieldProblem] {
@@ -77,9 +82,11 @@ struct MailSignature: APIModel {
         guard let html = html?.nonBlank, let safe = try await SafeHTML.read(html, keepsLayout: true) else {
             return MailSignature(text: text.filling(values))
         }
-        let filled = safe.replacingText { $0.filling(values) }
-        let words = filled.replacingPictures { _ in nil }.text
-        return MailSignature(text: words.nonBlank ?? filled.text, html: filled.markup)
+        return try await FileWork.forSize(html.utf8.count).run { () -> MailSignature in
+            let filled = safe.replacingText { $0.filling(values) }
+            let words = filled.replacingPictures { _ in nil }.text
+            return MailSignature(text: words.nonBlank ?? filled.text, html: filled.markup)
+        }
     }
 
     private static func values(agent: String, mailbox: Mailbox?) -> [String: String] {

@@ -27,11 +27,13 @@ struct MastodonTimelines {
 
     private func notifications(since: Date, page: String?) async throws -> Timeline.Page {
         let list = try await client.notifications(limit: Self.pageSize, before: page)
-        let items = list.compactMap { notification -> Timeline.Item? in
+        var items: [Timeline.Item] = []
+        for notification in list {
             let status = notification["status"] ?? .null
-            return Timeline.Item(
-                id: notification.string(at: "id").map { versioned($0, as: status) },
-                time: notification.time(at: "created_at"), post: post(status, isAddressed: true))
+            let mention = try await post(status, isAddressed: true)
+            let id = notification.string(at: "id").map { versioned($0, as: status) }
+            let time = notification.time(at: "created_at")
+            if let item = Timeline.Item(id: id, time: time, post: mention) { items.append(item) }
         }
         return Timeline.Page(
             items: items, next: list.last?.string(at: "id"), start: list.count < Self.pageSize ? .distantPast : nil)
@@ -46,7 +48,7 @@ struct MastodonTimelines {
         Timeline(name: "tag \(tag.digest)", query: "#\(tag)") { _, page in
             let path = "/api/v1/timelines/tag/\(FormEncoding.escape(tag))"
             let list = try await client.find(path, ["limit": "\(Self.pageSize)", "max_id": page])?.list ?? []
-            return Timeline.Page(items: list.compactMap(found), next: list.last?.string(at: "id"))
+            return try await Timeline.Page(items: found(list), next: list.last?.string(at: "id"))
         }
     }
 
@@ -55,19 +57,24 @@ struct MastodonTimelines {
             let query = ["q": term.searchPhrase, "type": "statuses", "limit": "\(Self.pageSize)", "offset": page]
             let list = try await client.get("/api/v2/search", query).items(at: "statuses")
             let offset = (Int(page ?? "") ?? 0) + list.count
-            return Timeline.Page(items: list.compactMap(found), next: list.isEmpty ? nil : "\(offset)")
+            return try await Timeline.Page(items: found(list), next: list.isEmpty ? nil : "\(offset)")
         }
     }
 
     /// Leaves out the private posts that a search also returns.
-    private func found(_ status: JSONValue) -> Timeline.Item? {
-        let post = post(status, isAddressed: false)
-        return Timeline.Item(
-            id: status.string(at: "id").map { versioned($0, as: status) }, time: status.time(at: "created_at"),
-            post: post?.message.visibility == .public ? post : nil)
+    private func found(_ statuses: [JSONValue]) async throws -> [Timeline.Item] {
+        var items: [Timeline.Item] = []
+        for status in statuses {
+            let result = try await post(status, isAddressed: false)
+            let item = Timeline.Item(
+                id: status.string(at: "id").map { versioned($0, as: status) }, time: status.time(at: "created_at"),
+                post: result?.message.visibility == .public ? result : nil)
+            if let item { items.append(item) }
+        }
+        return items
     }
 
-    private func post(_ status: JSONValue, isAddressed: Bool) -> SocialPost? {
+    private func post(_ status: JSONValue, isAddressed: Bool) async throws -> SocialPost? {
         guard let id = status.string(at: "id"), let author = status["account"], let handle = author.string(at: "acct")
         else {
             return nil
@@ -75,7 +82,8 @@ struct MastodonTimelines {
         let address = (handle.contains("@") ? handle : "\(handle)@\(domain)").lowercased()
         guard "@\(address)" != client.account.ownAddress else { return nil }
         let audience = status.string(at: "visibility")
-        var message = IncomingMessage(externalId: versioned(id, as: status), from: address, text: text(of: status))
+        let words = try await text(of: status)
+        var message = IncomingMessage(externalId: versioned(id, as: status), from: address, text: words)
         message.visibility = audience == "public" || audience == "unlisted" ? .public : .private
         message.senderName = author.string(at: "display_name")?.nonBlank ?? "@\(address)"
         message.allowsAutomaticResponse = author["bot"]?.flag != true
@@ -105,13 +113,19 @@ struct MastodonTimelines {
         return status.string(at: "quote", "quoted_status", "id")
     }
 
-    private func text(of status: JSONValue) -> String {
+    private static func text(ofHTML content: String, hasQuote: Bool) -> String {
         // The targets of mentions and hashtags would only clutter the text.
-        var html = (status.string(at: "content") ?? "").replacing(/<a [^<>]*>(?=[@#])/, with: "<a>")
-        if quoted(by: status) != nil {
+        var html = content.replacing(/<a [^<>]*>(?=[@#])/, with: "<a>")
+        if hasQuote {
             html = html.replacing(/^<p class="quote-inline">.*?<\/p>(?=.)/, with: "")
         }
-        var body = (HTMLText.text(of: html) ?? html).nonBlank ?? ""
+        return (HTMLText.text(of: html) ?? html).nonBlank ?? ""
+    }
+
+    private func text(of status: JSONValue) async throws -> String {
+        let content = status.string(at: "content") ?? ""
+        let hasQuote = quoted(by: status) != nil
+        var body = try await FileWork.forSize(content.utf8.count).run { Self.text(ofHTML: content, hasQuote: hasQuote) }
         // In a private mention, the leading handle is only the address.
         if status.string(at: "visibility") == "direct" { body = body.withoutLeadingHandle(client.account.ownAddress) }
         let options = status.items(at: "poll", "options").compactMap { $0.string(at: "title") }
@@ -123,7 +137,7 @@ struct MastodonTimelines {
         guard let id = original.parent, original.message.details["audience"] != "direct" else { return original }
         let parent = try await client.get("/api/v1/statuses/\(FormEncoding.escape(id))")
         var post = original
-        post.message.details["parentText"] = text(of: parent)
+        post.message.details["parentText"] = try await text(of: parent)
         post.message.details["parentUrl"] = parent.string(at: "url")
         return post
     }

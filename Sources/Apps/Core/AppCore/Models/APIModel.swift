@@ -108,17 +108,38 @@ package struct ItemList<Item: APIModel>: APIModel {
 
 extension JSONValue {
     /// PostgreSQL and C strings cannot hold NUL.
+    ///
+    /// The list ends once its pointers have 4 KB, because each repeats the names above it, which can be very long.
     package func nulCharacters(at pointer: String) -> [FieldProblem] {
-        switch self {
-        case .text(let text) where text.utf8.contains(0): [FieldProblem(pointer, "must not contain the NUL character")]
-        case .list(let items): items.enumerated().flatMap { $1.nulCharacters(at: "\(pointer)/\($0)") }
-        case .object(let members):
-            members.flatMap {
-                JSONValue.text($0.name).nulCharacters(at: pointer)
-                    + $0.value.nulCharacters(at: "\(pointer)/\($0.name.pointerEscaped)")
+        var problems: [FieldProblem] = []
+        var path: [String] = []
+        var bytesLeft = 4 << 10
+        func check(_ value: JSONValue) {
+            guard bytesLeft > 0 else { return }
+            switch value {
+            case .text(let text) where text.utf8.contains(0):
+                let steps: [String] = path.map { "/" + $0.pointerEscaped }
+                let place = pointer + steps.joined()
+                problems.append(FieldProblem(place, "must not contain the NUL character"))
+                bytesLeft -= place.utf8.count + 1
+            case .list(let items):
+                for (index, item) in items.enumerated() {
+                    path.append(String(index))
+                    check(item)
+                    path.removeLast()
+                }
+            case .object(let members):
+                for member in members {
+                    check(.text(member.name))
+                    path.append(member.name)
+                    check(member.value)
+                    path.removeLast()
+                }
+            default: break
             }
-        default: []
         }
+        check(self)
+        return problems
     }
 }
 

@@ -5,6 +5,26 @@ import JSONDocuments
 extension JSONValue {
     var isBlank: Bool { self == .null || text?.allSatisfy(\.isWhitespace) == true }
 
+    /// The number of values, containers included.
+    var valueCount: Int {
+        switch self {
+        case .list(let items): items.reduce(1) { $0 + $1.valueCount }
+        case .object(let members): members.reduce(1) { $0 + $1.value.valueCount }
+        default: 1
+        }
+    }
+
+    /// The characters in the longest name with dots, also of blank values and within lists.
+    var longestName: Int {
+        var longest = 0
+        for item in list ?? [] { longest = max(longest, item.longestName) }
+        for member in members ?? [] {
+            let inner = member.value.longestName
+            longest = max(longest, member.name.unicodeScalars.count + (inner > 0 ? inner + 1 : 0))
+        }
+        return longest
+    }
+
     /// Returns an object's values that are not blank. Those of nested objects get names with dots.
     func cells(prefix: String = "") -> [Member] {
         (members ?? []).flatMap { member -> [Member] in

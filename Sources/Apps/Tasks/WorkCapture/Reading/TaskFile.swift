@@ -22,6 +22,12 @@ struct TaskFile: Sendable {
     /// A workbook's cells can be much larger than the file, and all rows are held in memory.
     private static let cellBytesLimit = 64 << 20
     private static let cellLimit = 5_000_000
+    /// A JSON value can take 2 bytes in the file and 80 in memory.
+    private static let valueLimit = 2_000_000
+    /// Each row of JSON is stored with the notations of all the file's columns.
+    private static let notationBytesLimit = 256 << 20
+    private static let tooWide =
+        "the limits are \(columnLimit) columns, and \(columnNameLimit) characters for a column's name"
 
     private(set) var rows: [Row] = []
     /// The names of a table's columns, or the paths that occur in JSON.
@@ -30,6 +36,7 @@ struct TaskFile: Sendable {
     private(set) var delimiter: String?
     private(set) var mapping: TaskShape.Mapping = [:]
     private var knownColumns: Set<String> = []
+    private var valueCount = 0
 
     init(task: JSONValue, for point: CapturePoint) throws {
         try add(task, line: 1)
@@ -48,6 +55,9 @@ struct TaskFile: Sendable {
         }
         guard !rows.isEmpty else { throw Self.unreadable(Self.noTasks) }
         let notation = Notation(point, learningFrom: rows.map(\.input))
+        guard try notation.jsonText().utf8.count * rows.count <= Self.notationBytesLimit else {
+            throw Self.unreadable("the file has too many columns of numbers or dates for its number of rows; split it")
+        }
         for index in rows.indices { rows[index].notation = notation }
     }
 
@@ -91,7 +101,7 @@ struct TaskFile: Sendable {
 
     private mutating func readJSON(_ text: [UInt8], rowLimit: Int) throws {
         let tooMany = TextFileError("the file has more than \(rowLimit) rows")
-        let valueLimit = JSONParser.valueLimit(forBytes: text.count * 2)
+        let valueLimit = min(JSONParser.valueLimit(forBytes: text.count * 2), Self.valueLimit)
         if text.first(where: { $0 > 0x20 }) == UInt8(ascii: "[") {
             let tasks = try JSONParser.parse(text, valueLimit: valueLimit).list ?? []
             guard tasks.count <= rowLimit else { throw tooMany }
@@ -117,6 +127,12 @@ struct TaskFile: Sendable {
         let source = source ?? task?.encoded[...] ?? []
         guard let task, task.members != nil, source.count <= Self.rowBytesLimit, task.nulCharacters(at: "").isEmpty
         else { return rows.append(Row(line: line, input: .text(String(decoding: source, as: UTF8.self)))) }
+        valueCount += task.valueCount
+        guard valueCount <= Self.valueLimit else {
+            throw Self.unreadable("the file has more than \(Self.valueLimit) values")
+        }
+        // Reading and masking repeat a name for each value below it.
+        guard task.longestName <= Self.columnNameLimit else { throw Self.unreadable(Self.tooWide) }
         rows.append(Row(line: line, input: task))
         for cell in task.cells() { try addColumn(cell.name) }
     }
@@ -124,9 +140,7 @@ struct TaskFile: Sendable {
     private mutating func addColumn(_ name: String) throws {
         guard knownColumns.insert(name).inserted else { return }
         guard columns.count < Self.columnLimit, name.unicodeScalars.count <= Self.columnNameLimit else {
-            throw Self.unreadable(
-                "the limits are \(Self.columnLimit) columns, and \(Self.columnNameLimit) characters for a column's name"
-            )
+            throw Self.unreadable(Self.tooWide)
         }
         columns.append(name)
     }

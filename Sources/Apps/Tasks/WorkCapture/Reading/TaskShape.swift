@@ -24,6 +24,8 @@ struct TaskShape: Sendable {
 
     static let tag = "externalTag"
     static let tagLimit = 255
+    /// The most skills or links. The cluster accepts no more.
+    private static let listLimit = 100
     private static let standard: [(field: String, label: String, type: FieldType)] = [
         ("name", "Name", .text), (tag, "External tag", .text), ("description", "Description", .text),
         ("status", "Status", .choice), ("queue", "Queue", .choice), ("workbin", "Workbin", .choice),
@@ -129,7 +131,12 @@ struct TaskShape: Sendable {
             if let known = choices[field], let choice = CellLabel.match(text, among: known) { value = .text(choice) }
         }
         if let added = value.list {
-            value = .list(added.reduce(into: fields[field]?.list ?? []) { if !$0.contains($1) { $0.append($1) } })
+            var items: [JSONValue] = fields[field]?.list ?? []
+            for item in added where !items.contains(item) {
+                guard items.count < Self.listLimit else { throw .init(detail: "has more than \(Self.listLimit) items") }
+                items.append(item)
+            }
+            value = .list(items)
         } else if field == "addPriority" {
             value = Self.sum(fields[field], value)
         } else if !replaces, let other = fields[field], other != value {

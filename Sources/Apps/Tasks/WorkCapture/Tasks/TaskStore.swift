@@ -15,6 +15,16 @@ struct TaskStore: Sendable {
         let importID: String?
     }
 
+    /// The values of one statement, with an element for each row.
+    private struct Insertion: Sendable {
+        let lines: [String]
+        let tags: [String]
+        let names: [String]
+        let inputs: [String]
+        let notations: [String]
+        let contacts: [String]
+    }
+
     private static let rowsPerStatement = 1_000
     private static let actionLimit = 5_000
 
@@ -28,9 +38,9 @@ struct TaskStore: Sendable {
         guard try await transaction.query("SELECT FROM captured_tasks WHERE batch = \(batch) LIMIT 1").isEmpty else {
             return
         }
-        let targets = zip(
-            file.columns, TaskShape(columns: point.columns).targets(of: file.columns, chosen: file.mapping))
-        func values(_ field: String, of rows: ArraySlice<TaskFile.Row>) -> [String] {
+        let shape = TaskShape(columns: point.columns)
+        let targets = Array(zip(file.columns, shape.targets(of: file.columns, chosen: file.mapping)))
+        @Sendable func values(_ field: String, of rows: ArraySlice<TaskFile.Row>) -> [String] {
             let columns = targets.filter { $1.contains(field) }.map(\.0)
             return rows.map { row in
                 TextTemplate.text(of: row.input.cells().first { columns.contains($0.name) }?.value ?? .null).trimmed
@@ -41,15 +51,22 @@ struct TaskStore: Sendable {
             targets.filter { $1.contains { $0 == TaskShape.tag || customerFields.contains($0) } }.map(\.0))
         let mask = try await services.cardMask()
         let now = services.now
+        // Masking can take seconds. A single task must not wait for imports.
+        let threads: FileWork = file.rows.count > 1 ? .imports : .forSize(TaskFile.rowBytesLimit)
         for start in stride(from: 0, to: file.rows.count, by: Self.rowsPerStatement) {
-            var rows = file.rows[start...].prefix(Self.rowsPerStatement)
-            for index in rows.indices { rows[index].input = mask.json(rows[index].input, except: keyColumns) }
-            let lines: [String] = rows.map { String($0.line) }
-            let notations: [String] = try rows.map { try $0.notation.jsonText() }
-            let identifiers: [[String]] = customerFields.map { values($0, of: rows) }
-            let contacts = (0..<rows.count).map { index -> String in
-                let fields = zip(customerFields, identifiers).map { JSONValue.Member($0, .text($1[index])) }
-                return CustomerMatcher.contact(in: .object(fields))?.encodedText ?? ""
+            let given = try await threads.run { () throws -> Insertion in
+                var rows = file.rows[start...].prefix(Self.rowsPerStatement)
+                for index in rows.indices { rows[index].input = mask.json(rows[index].input, except: keyColumns) }
+                let lines: [String] = rows.map { String($0.line) }
+                let notations: [String] = try rows.map { try $0.notation.jsonText() }
+                let identifiers: [[String]] = customerFields.map { values($0, of: rows) }
+                let contacts = (0..<rows.count).map { index -> String in
+                    let fields = zip(customerFields, identifiers).map { JSONValue.Member($0, .text($1[index])) }
+                    return CustomerMatcher.contact(in: .object(fields))?.encodedText ?? ""
+                }
+                return Insertion(
+                    lines: lines, tags: values(TaskShape.tag, of: rows), names: values("name", of: rows),
+                    inputs: rows.map(\.input.encodedText), notations: notations, contacts: contacts)
             }
             try await transaction.query(
                 """
@@ -59,9 +76,8 @@ struct TaskStore: Sendable {
                     coalesce(nullif(left(tag, \(TaskShape.tagLimit)), ''),
                         \("task-\(batch.prefix(20))-")::text || line),
                     nullif(left(name, 500), ''), input, notation, \(now), \(now), nullif(contact, '')::jsonb
-                FROM unnest(\(lines)::int[], \(values(TaskShape.tag, of: rows))::text[],
-                    \(values("name", of: rows))::text[], \(rows.map(\.input.encodedText))::json[],
-                    \(notations)::json[], \(contacts)::text[])
+                FROM unnest(\(given.lines)::int[], \(given.tags)::text[], \(given.names)::text[],
+                    \(given.inputs)::json[], \(given.notations)::json[], \(given.contacts)::text[])
                     given(line, tag, name, input, notation, contact)
                 """)
         }
