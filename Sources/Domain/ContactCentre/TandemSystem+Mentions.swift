@@ -57,6 +57,6 @@ extension TandemSystem {
 
     /// Earlier releases evicted a conversation without the terms of its identifiers, but with this one for their shards.
     private func evictedMentions(of identifier: CustomerIdentifier) -> IndexTerm {
-        IndexTerm("depends on shard", "\(node.map.shard(of: identifier.entity).number)")
+        .dependency(on: node.map.shard(of: identifier.entity))
     }
 }

@@ -41,8 +41,9 @@ package enum Bots: Feature {
         "ALTER TABLE bot_sessions ADD context json",
         "ALTER TABLE bot_sessions ADD redactions integer NOT NULL DEFAULT 0",
         "ALTER TABLE bot_sessions ADD sent_turn bigint",
-        starterHours,
+        correction.migration,
     ]
+    private static let correction = ConfigurationCorrection<Bot>("bots.starter", script: starterHours)
     /// Replaces the example hours that new bots had. An author who has edited or translated them has chosen them.
     private static let starterHours = """
         UPDATE configuration
@@ -68,7 +69,7 @@ package enum Bots: Feature {
         registry.routes += ExampleRoutes(bots: runner.bots).routes
         BotReports.register()
         registry.startupSteps.append { try await BotReports.addNames(in: services.database) }
-        registry.jobs.append(closer.job)
+        registry.jobs += [closer.job, correction.job(services)]
         registry.feedConsumers.append(closer)
     }
 }

@@ -31,7 +31,7 @@ package enum DataActions: Feature {
             PRIMARY KEY (action, hour, outcome, bucket)
         );
         """,
-        TemplateMigrations.scheduling,
+        TemplateMigrations.correction.migration,
     ]
 
     /// Inputs, responses and outputs are not stored.
@@ -41,7 +41,7 @@ package enum DataActions: Feature {
         let runner = DataActionRunner(services)
         registry.add(runner.integrations)
         registry.add(runner.actions)
-        registry.jobs.append(TemplateMigrations.job(services))
+        registry.jobs.append(TemplateMigrations.correction.job(services))
         registry.routes += [TestRoute(runner).route] + DataActionStatistics.routes
         if services.settings.servesDemo { registry.routes += SampleCRM(runner.integrations).routes }
         services.metrics.register { try await ActionStatisticsStore(services: services).metrics() }

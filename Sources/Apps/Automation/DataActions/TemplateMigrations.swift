@@ -1,33 +1,8 @@
 import AppCore
-import Database
-import Foundation
 
 /// Corrects the stored copies of a vendor's template. A part that a user has edited stays as it is.
-///
-/// The corrections use new functions, so they wait for the version floor.
 enum TemplateMigrations {
-    static let scheduling = """
-        INSERT INTO jobs (kind, key, run_at)
-        SELECT '\(jobName)', '', now() WHERE EXISTS (SELECT FROM configuration WHERE kind = 'data-actions')
-        ON CONFLICT DO NOTHING
-        """
-    private static let jobName = "dataActions.templates"
-    private static let floorInterval: TimeInterval = 60
-
-    static func job(_ services: Services) -> JobKind {
-        JobKind(jobName, .atLeastOnce(attempts: .max)) { _ in try await correct(services) }
-    }
-
-    private static func correct(_ services: Services) async throws -> JobKind.Outcome {
-        if try await services.cluster.isUpgrading() { return .again(at: services.now + floorInterval) }
-        let topic = ConfigurationStore<DataAction>.topic
-        try await services.database.transaction { transaction in
-            try await transaction.lock(topic)
-            try await transaction.run(dynamicsPhoneSearch)
-            try await services.hub.publish(Signal("changed", on: topic), onCommitOf: transaction)
-        }
-        return .done
-    }
+    static let correction = ConfigurationCorrection<DataAction>("dataActions.templates", script: dynamicsPhoneSearch)
 
     /// Replaces the leading wildcards in the search by phone of Dynamics 365, which Dataverse throttles.
     private static let dynamicsPhoneSearch = #"""

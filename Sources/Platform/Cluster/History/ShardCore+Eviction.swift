@@ -1,5 +1,5 @@
 internal import NodeLog
-internal import Primitives
+public import Primitives
 
 /// Moving ended entities to disk, and deleting them (decision 0041).
 ///
@@ -138,5 +138,5 @@ extension ShardCore {
 }
 
 extension IndexTerm {
-    static func dependency(on shard: ShardID) -> IndexTerm { IndexTerm("depends on shard", "\(shard.number)") }
+    public static func dependency(on shard: ShardID) -> IndexTerm { IndexTerm("depends on shard", "\(shard.number)") }
 }

@@ -1,14 +1,12 @@
 """A new bot states the organization's hours, and no facts that nobody has entered."""
 
-import re
 from datetime import UTC, datetime
 
 from playwright.sync_api import expect
 
-from support.feed import sql
 from support.fixtures import own_stack
 from support.hours import ALWAYS, holiday, set_hours
-from support.processes import ROOT
+from support.retention import run_job
 
 stack = own_stack()
 
@@ -39,8 +37,6 @@ def test_a_new_bot_answers_from_the_organizations_hours(centre, open_as):
 
 def test_an_upgrade_replaces_the_example_hours_unless_an_author_has_chosen_them(stack, centre):
     example = "We are open Monday to Friday, from 9:00 to 17:00."
-    source = (ROOT / "Sources/Apps/Automation/Bots/Bots.swift").read_text()
-    migration = re.search(r'starterHours = """(.+?)"""', source, re.DOTALL)[1]
 
     def bot(name, reply, **fields):
         intent = {"id": "opening-hours", "examples": ["When are you open?"], "reply": reply}
@@ -53,6 +49,6 @@ def test_an_upgrade_replaces_the_example_hours_unless_an_author_has_chosen_them(
         bot("Translated", example, translations={"de": {example: "Werktags von 9 bis 17 Uhr."}}): example,
     }
 
-    sql(stack, migration)
+    run_job(stack, "bots.starter")
 
     assert {id: centre.admin.get(f"/bots/{id}")["intents"][0]["reply"] for id in expected} == expected
