@@ -172,6 +172,23 @@ def test_only_the_receiving_servers_verdict_counts(server, results, verdict):
     assert inspect(mail, *(["--authentication-server", server] if server else []))["senderVerdict"] == verdict
 
 
+@pytest.mark.parametrize(
+    ("local_part", "dmarc", "verdict"),
+    [
+        ("a); dmarc=pass (b", "none", "unconfirmed"),
+        ("a); dkim=pass header.d=post.example (b", "none", "unconfirmed"),
+        ("a(b", "fail", "fail"),
+        ("a b", "pass", "pass"),
+    ],
+)
+def test_an_envelope_sender_that_a_comment_repeats_changes_no_verdict(local_part, dmarc, verdict):
+    sender = f'"{local_part}"@other.example'
+    spf = f"spf=pass (domain of {sender} designates 192.0.2.1) smtp.mailfrom={sender}"
+    field = f"Authentication-Results: mx.fernway.example; {spf}; dmarc={dmarc} header.from=post.example\r\n"
+    mail = field.encode() + raw_mail(From=NORA)
+    assert inspect(mail, "--authentication-server", "mx.fernway.example")["senderVerdict"] == verdict
+
+
 def unpacked(content, text="", launcher=()):
     mail = EmailMessage()
     mail.set_content(text)

@@ -30,18 +30,31 @@ package struct SenderVerdict: Sendable {
     /// Servers add their fields at the top, so a later field with the same id can be the sender's.
     package init?(_ mail: ParsedMail, by server: String?) {
         guard let server = server?.lowercased() else { return nil }
-        let fields = mail.fields.values("authentication-results").map(Self.clauses)
+        let fields = mail.fields.values("authentication-results")
         // A sender's own Exchange writes the same field, so only the topmost is the receiver's.
         let isMicrosoft = server == Self.microsoft
-        let field = fields.prefix(isMicrosoft ? 1 : fields.count).first { clauses in
-            let id = clauses.first?.first ?? ""
+        let field = fields.prefix(isMicrosoft ? 1 : fields.count).first { value in
+            let id = Self.clauses(of: value, quotesInComments: false).first?.first ?? ""
             return id == server || (isMicrosoft && id.contains("="))
         }
         guard let field else { return nil }
-        let all = field.compactMap(Self.check).filter { Self.methods.contains($0.method) }
-        checks = all.prefix(Self.checkLimit).map { "\($0.method)=\($0.result.prefix(20))" }.joined(separator: " ")
         let senders = mail.fields.values("from").flatMap(MailParty.list)
-        result = Self.result(of: all, for: senders.count == 1 ? senders[0].address.mailDomain : nil)
+        let domain: String? = senders.count == 1 ? senders[0].address.mailDomain : nil
+        // Servers repeat the envelope sender in a comment, where a bracket in its quoted part can end the comment.
+        // The field then has two readings, and the worse one counts.
+        let standard = Self.readChecks(in: field, quotesInComments: false)
+        let quoted = Self.readChecks(in: field, quotesInComments: true)
+        let prefersQuoted =
+            Self.result(of: standard, for: domain) == .pass || Self.result(of: quoted, for: domain) == .fail
+        let all = prefersQuoted ? quoted : standard
+        checks = all.prefix(Self.checkLimit).map { "\($0.method)=\($0.result.prefix(20))" }.joined(separator: " ")
+        result = Self.result(of: all, for: domain)
+    }
+
+    private static func readChecks(in field: String, quotesInComments: Bool) -> [Check] {
+        clauses(of: field, quotesInComments: quotesInComments).compactMap(Self.check).filter {
+            methods.contains($0.method)
+        }
     }
 
     private static func result(of checks: [Check], for domain: String?) -> Result {
@@ -64,7 +77,7 @@ package struct SenderVerdict: Sendable {
     }
 
     /// Returns the words of each clause. Comments and quoted text are left out, because they repeat the sender's input.
-    private static func clauses(of value: String) -> [[String]] {
+    private static func clauses(of value: String, quotesInComments: Bool) -> [[String]] {
         var bare = String.UnicodeScalarView()
         var depth = 0
         var isQuoted = false
@@ -73,7 +86,7 @@ package struct SenderVerdict: Sendable {
             switch scalar {
             case _ where isEscaped: isEscaped = false
             case "\\": isEscaped = true
-            case "\"" where depth == 0: isQuoted.toggle()
+            case "\"" where depth == 0 || quotesInComments: isQuoted.toggle()
             case _ where isQuoted: break
             case "(": depth += 1
             case ")": depth = max(0, depth - 1)
