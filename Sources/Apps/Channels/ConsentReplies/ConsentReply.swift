@@ -25,6 +25,8 @@ package struct ConsentReply: Sendable {
     private let hasStopSign: Bool
     private let isQuestion: Bool
     private let subjectRefuses: Bool
+    /// Whether the subject has a keyword beside other words, which may be the centre's own.
+    private let subjectHasKeyword: Bool
     private let postscriptRefuses: Bool
     private let hasSignature: Bool
 
@@ -45,7 +47,9 @@ package struct ConsentReply: Sendable {
         keyword = help.contains(text) ? .help : Self.keyword(own, letters: words.joined(), optOut: optOut, optIn: optIn)
         isQuestion = own.contains(where: "?？؟".contains)
         wording = Wording(clauses, isMail: medium == .mail, isQuestion: isQuestion)
-        let heading = Wording([Clause](reading: subject ?? ""), isMail: true)
+        let subjectClauses = [Clause](reading: subject ?? "")
+        let heading = Wording(subjectClauses, isMail: true)
+        subjectHasKeyword = subjectClauses.joined().contains("unsubscribe") || subjectClauses.last == ["stop"]
         subjectRefuses = heading.kind >= .shortRefusal && heading.isWhole
         hasSignature = !parts.signature.isEmpty
         postscriptRefuses = Wording([Clause](reading: parts.signature), isMail: medium == .mail).kind == .refusal
@@ -59,7 +63,8 @@ package struct ConsentReply: Sendable {
     package var mentionsCalls: Bool { wording.mentionsCalls }
     /// False if the message is ordinary in every situation.
     package var isRelevant: Bool {
-        isKeyword || hasStopSign || wording.kind != .ordinary || subjectRefuses || postscriptRefuses
+        isKeyword || hasStopSign || wording.kind != .ordinary || subjectRefuses || subjectHasKeyword
+            || postscriptRefuses
     }
 
     /// Returns whether the situation's dialog or prompt could change the meaning.
@@ -72,7 +77,9 @@ package struct ConsentReply: Sendable {
 
     package func meaning(in situation: ConsentSituation) -> Meaning {
         let meaning = keyword.map { self.meaning(of: $0, in: situation) } ?? meaningOfWording(in: situation)
-        guard subjectRefuses || postscriptRefuses, meaning != .optOut else { return meaning }
+        guard subjectRefuses || postscriptRefuses, meaning != .optOut else {
+            return meaning == .ordinary && subjectHasKeyword && situation.answersCampaign ? .doubtful : meaning
+        }
         return wording.core.isEmpty ? .optOut : .doubtful
     }
 

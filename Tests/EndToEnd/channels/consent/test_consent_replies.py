@@ -136,6 +136,15 @@ def test_a_reply_by_mail_counts_without_its_quote_and_an_absence_note_does_not(c
     until_equal(lambda: [suppression_of(centre, each) for each in addresses], [None, None, "reply", "keyword"])
 
 
+def test_a_keyword_that_is_added_to_the_subject_of_a_reply_is_doubtful(mail, sue):
+    subjects = {mail.new_customer(): each for each in ["Re: News", "Re: Unsubscribe", "Re: News - STOP"]}
+    for address, subject in subjects.items():
+        Notification(mail, address).expect_accepted()
+        mail.send(address, "On Monday, News <news@shop.example> wrote:\n> Hello", subject, answering=mail.outbox[-1])
+
+    assert {subjects[each["address"]] for each in reviews(sue, 2)} == {"Re: Unsubscribe", "Re: News - STOP"}
+
+
 def test_a_tap_on_cancel_reaches_the_agent_with_its_payload(centre):
     [tap] = json.loads((INPUTS / "whatsapp-template-button.json").read_text())["messages"]
     agent = ChannelAgent(centre, centre.queue())
