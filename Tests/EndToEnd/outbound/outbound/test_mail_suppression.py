@@ -1,8 +1,9 @@
-"""Unsubscribing and bounces, which keep later mail from an address."""
+"""Unsubscribing, bounces and spam complaints, which keep later mail from an address."""
 
 import httpx
 import pytest
 
+from support.inbox import raw_mail, smtp
 from support.notifications import Notification, delivery_of, mailbox_fixture, signing_mailbox, suppression_of
 from support.postfix import Postfix
 from support.providers.mail import text_of
@@ -126,3 +127,50 @@ def test_a_bounce_from_postfix_suppresses_only_a_bad_address(stack, centre):
                 assert reason in delivery_of(centre, attempt)["reason"]
                 assert centre.conversation(attempt["conversation"])["state"] == "ended"
             Notification(mail, gone).expect("optedOut")
+
+
+def send_report(mail, sender, kind, fields, returned):
+    """Sends a report on a mail. Without a kind, it has no part for programs."""
+    parts = [
+        ("text/plain", "A report."),
+        *([(f"message/{kind}", fields)] if kind else []),
+        ("message/rfc822", returned),
+    ]
+    body = "".join(f"--b\nContent-Type: {type}\n\n{content}\n\n" for type, content in parts)
+    multipart = f"multipart/report; report-type={kind}" if kind else "multipart/mixed"
+    with smtp(mail.centre.stack.smtp_port) as client:
+        client.sendmail(
+            "", mail.address, raw_mail(f"{body}--b--", From=sender, Content_Type=f"{multipart}; boundary=b")
+        )
+
+
+def test_a_bounce_for_one_member_of_an_alias_does_not_suppress_the_alias(centre, mail):
+    attempt = Notification(mail, alias := mail.new_customer())
+    attempt.expect("sent")
+    fields = f"Original-Recipient: rfc822; {alias}\nFinal-Recipient: rfc822; leaver@customer.example\n"
+    fields += "Action: failed\nStatus: 5.1.1"
+
+    send_report(mail, "mailer-daemon@customer.example", "delivery-status", fields, mail.outbox[-1].as_string())
+
+    attempt.expect("undelivered")
+    assert suppression_of(centre, alias) is None
+
+
+def test_a_spam_complaint_suppresses_the_recipient_of_the_reported_mail(centre, mail):
+    addresses = [pleased, named, annoyed, at_outlook] = [mail.new_customer() for _ in range(4)]
+    copies = {}
+    for address in addresses:
+        Notification(mail, address).expect("sent")
+        copies[address] = mail.outbox[-1].as_string().replace(address, "redacted@customer.example")
+
+    for kind, fields, returned in [
+        ("feedback-report", "Feedback-Type: not-spam", copies[pleased]),
+        ("feedback-report", f"Feedback-Type: abuse\nOriginal-Rcpt-To: <{named}>", "Message-ID: <1@test>\n\nHello"),
+        ("feedback-report", "Feedback-Type: abuse", copies[annoyed]),
+        (None, None, f"X-HmXmrOriginalRecipient: <{at_outlook}>\n{copies[at_outlook]}"),
+    ]:
+        send_report(mail, "feedback@provider.example", kind, fields, returned)
+
+    until_equal(lambda: len(centre.admin.get("/conversations", queue=centre.queue(), state="waiting")["items"]), 4)
+    assert [suppression_of(centre, each) for each in addresses] == [None, None, "provider", "provider"]
+    Notification(mail, annoyed).expect("optedOut")

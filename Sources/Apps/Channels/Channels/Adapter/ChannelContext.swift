@@ -56,7 +56,8 @@ package struct ChannelContext: Sendable {
     }
 
     /// Puts the recipient of a notice on the suppression list. Does nothing for the id of another message.
-    package func suppressRecipient(ofNotice externalId: String) async throws {
+    /// - Parameter expected: if given, a recipient with another address stays off the list.
+    package func suppressRecipient(ofNotice externalId: String, ifAt expected: String?, source: String) async throws {
         let rows = try await services.database.query(
             """
             SELECT address FROM channel_parts JOIN channel_outgoing ON channel_outgoing.id = outgoing
@@ -64,7 +65,9 @@ package struct ChannelContext: Sendable {
             WHERE external_id = \(externalId.storable(Self.idLimit)) AND channel_parts.account = \(key) AND is_notice
             """)
         for row in rows {
-            try await Consents(services).set(.optedOut, for: row.get("address"), on: channel, source: "bounce")
+            let address: String = try row.get("address")
+            guard expected == nil || expected == address else { continue }
+            try await Consents(services).set(.optedOut, for: address, on: channel, source: source)
         }
     }
 

@@ -16,6 +16,7 @@ struct MailIntake: Sendable {
         let folder = FilteredFolder(services: services)
         guard let mailbox else { return try await folder.add(mail, .noMailbox, mailbox: id, division: nil) }
         let threads = MailThreads(mailbox, ChannelContext(mailbox, id: id, services))
+        try await threads.applySpamComplaint(in: mail.parsed)
         let isOwn = try await threads.isOwn(mail.parsed)
         guard let reason = FilterReason(mail.parsed, mailbox) ?? (isOwn ? .loop : nil) else {
             return try await route(mail, to: mailbox, id: id)

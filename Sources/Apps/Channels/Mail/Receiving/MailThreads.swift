@@ -63,7 +63,10 @@ struct MailThreads {
         let domain = own.sender.drop { $0 != "@" }
         let unrecorded = bounce.messageIds.first { $0.hasSuffix(domain) }
         if let id = try await context.sentId(among: bounce.messageIds) ?? unrecorded {
-            if bounce.isForBadAddress { try await context.suppressRecipient(ofNotice: id) }
+            // An alias still exists if one of its members does not.
+            if bounce.isForBadAddress {
+                try await context.suppressRecipient(ofNotice: id, ifAt: bounce.finalRecipient, source: "bounce")
+            }
             return try await context.report(failure, of: id)
         }
         // A guess could send a delivered mail again.
@@ -75,6 +78,13 @@ struct MailThreads {
         }
         // Anyone can write such a bounce, so it suppresses no address.
         if let sent { try await context.report(failure, of: sent.externalId) }
+    }
+
+    /// Suppresses the recipient who has marked a notice as spam, if the mail reports that.
+    /// The notice's id names the recipient, because providers leave the address out and anyone could write one.
+    func applySpamComplaint(in mail: ParsedMail) async throws {
+        guard let id = try await context.sentId(among: Bounce.idsOfSpamComplaint(in: mail)) else { return }
+        try await context.suppressRecipient(ofNotice: id, ifAt: nil, source: "provider")
     }
 
     private func newestSent(

@@ -28,6 +28,8 @@ package struct Bounce: Sendable {
     /// The subject of that mail, if the report repeats it.
     package let subject: String?
     package let recipient: String?
+    /// The address at which the delivery has failed. An alias or a forwarding rule can have led there.
+    package let finalRecipient: String?
     package let reason: String
     /// Whether the recipient's address does not exist.
     package let isForBadAddress: Bool
@@ -47,16 +49,8 @@ package struct Bounce: Sendable {
         }
         guard blocks.isEmpty ? !Self.isHarmless(subject: mail.subject) : failed != nil else { return nil }
 
-        let copies = mail.attachments.filter {
-            !Self.isStatus($0) && ($0.contentType.hasPrefix("message/") || $0.contentType.hasPrefix("text/"))
-        }
-        let returned = (copies.prefix(3).flatMap(Self.lines) + prose)[...]
-        func ids(_ name: String) -> [String] { Self.value(name, in: returned).map(MailHeader.ids) ?? [] }
-        // A relay may have replaced the id. Exchange keeps the first one, and Tandem repeats it as the last reference.
-        messageIds = [
-            ids("message-id").first, ids("x-microsoft-original-message-id").first,
-            ids("references").last.flatMap { ids("in-reply-to").contains($0) ? nil : $0 }, mail.references.last,
-        ].compactMap(\.self)
+        let returned = (Self.attachedLines(of: mail) + prose)[...]
+        messageIds = Self.reportedIds(in: returned, of: mail)
         subject = Self.value("subject", in: returned).map(EncodedWords.decode)
 
         /// The values start with their type, as in `rfc822; ann@example.org`.
@@ -70,6 +64,7 @@ package struct Bounce: Sendable {
             prose.first { $0.hasPrefix("<") && $0.contains(">:") }.map { String($0.prefix { $0 != ":" }) },
         ]
         recipient = addresses.compactMap { $0.flatMap { MailParty.list(in: $0).first?.address } }.first
+        finalRecipient = typed("final-recipient").flatMap { MailParty.list(in: $0).first?.address }
         let response = prose.first { line in
             line.split { $0 == " " || $0 == "-" }.contains { (550...554).contains(Int($0) ?? 0) }
         }
@@ -77,6 +72,17 @@ package struct Bounce: Sendable {
         reason = explanation ?? typed("status").map { "Status \($0)" } ?? mail.subject
         isFromRemoteServer = typed("remote-mta") != nil
         isForBadAddress = Self.namesBadAddress("\(reason) \(typed("status") ?? "")")
+    }
+
+    /// Returns the ids of the mail that a recipient has marked as spam, if this is the provider's report of that.
+    /// Most providers follow RFC 5965. Microsoft adds a field to the attached mail instead.
+    package static func idsOfSpamComplaint(in mail: ParsedMail) -> [String] {
+        guard mail.attachments.contains(where: { $0.contentType.hasPrefix("message/") }) else { return [] }
+        let returned = attachedLines(of: mail)[...]
+        let isComplaint =
+            value("feedback-type", in: returned).map { $0.lowercased() == "abuse" }
+            ?? (value("x-hmxmroriginalrecipient", in: returned) != nil)
+        return isComplaint ? reportedIds(in: returned, of: mail) : []
     }
 
     /// Reads a server's reply by its enhanced status code (RFC 3463, RFC 7505).
@@ -113,6 +119,22 @@ package struct Bounce: Sendable {
         let opening = subject.prefix { $0 != ":" }
         return hasStatus || failureSubjects.contains { opening.contains($0) }
             || mail.text.prefix(4_000).contains(#/(?:^|\s)55[0-4][ -]5\.[0-7]\.[0-9]/#)
+    }
+
+    private static func attachedLines(of mail: ParsedMail) -> [String] {
+        let copies = mail.attachments.filter {
+            !Self.isStatus($0) && ($0.contentType.hasPrefix("message/") || $0.contentType.hasPrefix("text/"))
+        }
+        return copies.prefix(3).flatMap(Self.lines)
+    }
+
+    private static func reportedIds(in returned: ArraySlice<String>, of mail: ParsedMail) -> [String] {
+        func ids(_ name: String) -> [String] { Self.value(name, in: returned).map(MailHeader.ids) ?? [] }
+        // A relay may have replaced the id. Exchange keeps the first one, and Tandem repeats it as the last reference.
+        return [
+            ids("message-id").first, ids("x-microsoft-original-message-id").first,
+            ids("references").last.flatMap { ids("in-reply-to").contains($0) ? nil : $0 }, mail.references.last,
+        ].compactMap(\.self)
     }
 
     /// Reads only the start of the text, because the returned mail can follow.
