@@ -67,9 +67,10 @@ extension CardMask {
     }
 
     /// Turns `cardNumber` and `card_number` into words, without digits.
+    /// Only the end of a long name counts, because each item of a list repeats it.
     private static func words(of name: String) -> String {
         var words = ""
-        for scalar in name.unicodeScalars {
+        for scalar in name.unicodeScalars.suffix(200) {
             if scalar.properties.isUppercase, words.unicodeScalars.last?.properties.isLowercase == true { words += " " }
             words.unicodeScalars.append(scalar.properties.isAlphabetic ? scalar : " ")
         }
