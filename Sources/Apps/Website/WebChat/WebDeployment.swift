@@ -20,6 +20,7 @@ package struct WebDeployment: StandbyKind {
         case right, left
     }
 
+    package static let lastingChanges: LastingChanges = .deletionWithSecret
     package static let info = KindInfo(
         path: "web-deployments", title: "Chat widgets", singular: "chat widget",
         description: "The chat widget on a site: where it may appear, how it looks, and where its conversations go.",

@@ -16,6 +16,7 @@ from support.outbound import Outbound
 from support.postgres import Postgres
 from support.receiver import Receiver, new_secret
 from support.second_factors import STEP, App, after_password
+from support.signed_identity import SIGNING, sign
 from support.stack import Stack
 from support.tokens import sign_token
 from support.users import PASSWORD, User
@@ -186,6 +187,28 @@ def test_a_restore_keeps_a_replaced_secret_a_deleted_webhook_and_a_left_group(tm
         assert not directory.send("GET", f"/Groups/{group}").get("members")
         refused(admin.request("GET", webhook), 404)
         assert sql(stack, secrets) == replaced
+
+
+def test_a_restore_revives_no_secret_with_which_another_system_vouched_for_customers(tmp_path):
+    with Stack() as stack, Centre(stack, ORIGIN) as centre, Receiver(centre) as receiver:
+        queue = centre.queue()
+        kept, switched_off, deleted = (centre.deployment(queue, name, **SIGNING) for name in ("Kept", "Off", "Gone"))
+        unsigned = centre.deployment(queue, "Unsigned")
+        account = {"url": receiver.url, "routing": {"queue": queue}, "secret": new_secret()}
+        bridge = f"/open-messaging-accounts/{centre.create('open-messaging-accounts', 'Bridge', **account)}"
+        back_up(stack, tmp_path)
+        centre.deployment(queue, "Off", signedIdentity=False)
+        for path in (f"/web-deployments/{deleted}", f"/web-deployments/{unsigned}", bridge):
+            centre.admin.delete(path)
+
+        roll_back(stack, tmp_path)
+
+        site, body = Api(centre.url, origin=ORIGIN), {"identity": sign(centre, "maya")}
+        answers = [site.request("POST", f"/widget/deployments/{id}/identity", body) for id in (kept, switched_off)]
+        assert [answer.is_success for answer in answers] == [True, False]
+        for path in (f"/web-deployments/{deleted}", bridge):
+            refused(centre.admin.request("GET", path), 404)
+        assert centre.admin.get(f"/web-deployments/{unsigned}")["name"] == "Unsigned"
 
 
 def test_a_node_stores_revocations_beside_its_backups_until_the_key_file_has_them():

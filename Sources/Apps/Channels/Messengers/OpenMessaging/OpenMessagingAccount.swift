@@ -6,6 +6,7 @@ import JSONDocuments
 /// Any messenger, connected through an integrator's bridge.
 struct OpenMessagingAccount: ChannelAccount {
     static let channel = "open-messaging"
+    static let lastingChanges: LastingChanges = .deletionWithSecret
     static let info = KindInfo(
         channelPath: "open-messaging-accounts", title: "Open messaging", singular: "open messaging account",
         description: "Connect your own app or any other messenger through signed webhooks.")

@@ -7,6 +7,7 @@ import Messengers
 /// Any social network, forum or review site, connected through an integrator's bridge.
 struct OpenSocialAccount: ChannelAccount {
     static let channel = SocialPlatform.open.rawValue
+    static let lastingChanges: LastingChanges = .deletionWithSecret
     static let info = KindInfo(
         channelPath: "open-social-accounts", title: "Open social", singular: "open social account",
         description: "Connect any other network, forum or review site through signed webhooks.")

@@ -63,7 +63,7 @@ extension ConfigurationStore {
                     try await DeletedParts(change: version).keep(part, of: id, at: services.now, in: transaction)
                 }
                 try await transaction.query("DELETE FROM configuration WHERE kind = \(kind) AND id = \(id)")
-                try await noteLastingChange(of: id, from: old, to: nil, in: transaction)
+                try await noteLastingChange(of: id, from: old, to: nil, secrets: nil, in: transaction)
                 try await Kind.didChange(id, from: old.map { try salvaged($0) }, to: nil, services, in: transaction)
                 return (false, version)
             }
@@ -78,7 +78,7 @@ extension ConfigurationStore {
                     document = excluded.document, search_text = excluded.search_text, secrets = excluded.secrets
                 RETURNING *
                 """)
-            try await noteLastingChange(of: id, from: old, to: new.json, in: transaction)
+            try await noteLastingChange(of: id, from: old, to: new.json, secrets: secrets, in: transaction)
             try await Kind.didChange(
                 id, from: old.map { try salvaged($0, replacement: new.json) }, to: decoded(saved[0].decode()), services,
                 in: transaction)

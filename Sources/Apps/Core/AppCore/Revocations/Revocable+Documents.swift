@@ -1,12 +1,16 @@
 import Database
 import JSONDocuments
 
-/// The decisions about a kind's documents that outlast a restore or lost writes. A replaced secret always does.
+/// The decisions about a kind's documents that outlast a restore or lost writes.
+///
+/// The replacement or removal of a secret always does.
 package struct LastingChanges: OptionSet, Sendable {
     /// A document that was created in the lost period returns.
     package static let creation = LastingChanges(rawValue: 1)
     /// A document keeps its newest content, or stays deleted.
     package static let changeAndDeletion = LastingChanges(rawValue: 2)
+    /// A document stays deleted if it had a secret. It is for secrets with which another system vouches for customers.
+    package static let deletionWithSecret = LastingChanges(rawValue: 4)
 
     package let rawValue: Int
 
@@ -83,8 +87,9 @@ extension Revocable {
 
 extension ConfigurationStore {
     /// Notes a change that must outlast a restore.
+    /// - Parameter secrets: the new value of that column.
     func noteLastingChange(
-        of id: String, from old: StoredDocument?, to new: JSONValue?, in transaction: Transaction
+        of id: String, from old: StoredDocument?, to new: JSONValue?, secrets: JSONValue?, in transaction: Transaction
     ) async throws {
         let key = "\(Kind.info.path)/\(id)"
         if Kind.lastingChanges.contains(.creation) {
@@ -92,7 +97,9 @@ extension ConfigurationStore {
         }
         let before = old.map(withSecrets)
         let replacesSecret = old != nil && Self.secretFields.contains { new?[$0] != nil && new?[$0] != before?[$0] }
-        guard Kind.lastingChanges.contains(.changeAndDeletion) || replacesSecret else { return }
+        let dropsSecret = Self.secretFields.contains { old?.secrets[$0] != nil && secrets?[$0] == nil }
+        let revokesSecret = dropsSecret && (new != nil || Kind.lastingChanges.contains(.deletionWithSecret))
+        guard Kind.lastingChanges.contains(.changeAndDeletion) || replacesSecret || revokesSecret else { return }
         try await Revocable.document.note([key], services.hub, in: transaction)
     }
 }
