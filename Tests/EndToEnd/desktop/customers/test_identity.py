@@ -16,6 +16,7 @@ END = step("end", "end")
 RECORD = "{{customer.name}}/{{customer.segment}}/{{customer.attributes.city}}/{{customer.email}}/{{customer.verified}}"
 TELL = step("tell", "say", text=RECORD)
 PASS = {"Authentication_Results": "mx.test; dmarc=pass"}
+OUTSIDER = "zp@elsewhere.example"
 
 
 @pytest.fixture
@@ -201,3 +202,40 @@ def test_a_later_mail_cannot_divert_the_replies_of_a_thread(centre, mailbox):
 
     assert mailbox.expect(1)[0].envelope.rcpt_tos == [zoe.email]
     assert later["details"]["ignoredReplyTo"] == "zp@elsewhere.example"
+
+
+@pytest.mark.parametrize(
+    ("headers", "basis"),
+    [
+        ({"Cc": OUTSIDER}, "routedClaim"),
+        ({"To": OUTSIDER}, "routedClaim"),
+        ({"Cc": OUTSIDER, **PASS}, "mailVerdict"),
+        ({"Cc": "colleague@customer.example"}, "senderAddress"),
+    ],
+)
+def test_a_mail_whose_reply_would_be_copied_to_an_outsider_routes_but_is_unverified(centre, mailbox, headers, basis):
+    zoe = Zoe(centre, mailbox.new_customer())
+    treat_gold(centre, centre.queue())
+    mailbox.connect(centre.queue(), authenticationServer="mx.test")
+
+    mailbox.send(zoe.email, "Hello", **headers)
+
+    mail = only_conversation(centre)
+    assert (mail["customerId"], mail["priority"], mail["customerBasis"]) == (zoe.id, 9, basis)
+    assert mail.get("customerUnverified", False) == (basis == "routedClaim")
+
+
+def test_a_later_mail_cannot_copy_the_replies_of_a_thread_to_a_new_outsider(centre, mailbox):
+    zoe, lawyer = Zoe(centre, mailbox.new_customer()), "kim@law.example"
+    mailbox.connect(centre.queue(), authenticationServer="mx.test")
+    agent = ChannelAgent(centre, centre.queue())
+    first = mailbox.send(zoe.email, "Hello", Cc=lawyer, **PASS)
+    agent.accept()
+    for _ in range(2):
+        mailbox.send(zoe.email, "My address?", answering=first, Cc=f"{lawyer}, {OUTSIDER}")
+    [later] = until(lambda: agent.user.api.get(f"{agent.path}/channel")["received"][2:], "all three")
+
+    agent.reply("Leeds")
+
+    assert mailbox.expect(1)[0].envelope.rcpt_tos == [zoe.email, lawyer]
+    assert later["details"]["ignoredReplyTo"] == OUTSIDER

@@ -26,6 +26,10 @@ extension IncomingMessage {
         } else if isPassedOn || verdict?.result == .fail || !otherReplyAddresses(at: mailbox).isEmpty {
             isSenderUnverified = true
             if mailbox.routeByClaim == true, verdict?.result != .fail { senderBasis = .routedClaim }
+        } else if !outsideCopies(at: mailbox).isEmpty {
+            // The customer gets the reply too, so the address still routes.
+            isSenderUnverified = true
+            senderBasis = .routedClaim
         }
         // The conversation keeps its first name, and standard responses would greet the customer with the colleague's.
         if forwarded != nil { senderName = nil }
@@ -40,22 +44,45 @@ extension IncomingMessage {
 
     /// Returns the addresses other than the writer's to which a reply would go.
     private func otherReplyAddresses(at mailbox: Mailbox) -> [String] {
-        (details["replyTo"] ?? "").split(separator: "\n").map(String.init)
+        ReceivedMessage.addresses("replyTo", in: details)
             .filter { !mailbox.owns($0) && !Mailbox.candidates(for: $0).contains(from) }
     }
 
-    /// Ignores a new Reply-To in an unverified mail of the thread's customer. A forger could otherwise open a thread
-    /// in the customer's name, and then divert its replies.
+    /// Returns the addresses outside both organizations to which a reply to all would send a copy.
+    private func outsideCopies(at mailbox: Mailbox) -> [String] {
+        let receiving = mailbox.receiving
+        let copies: [String] = ["to", "cc"].flatMap { ReceivedMessage.addresses($0, in: details) }
+        return copies.filter { receiving.isOutsider($0, to: from) && !Mailbox.candidates(for: $0).contains(from) }
+    }
+
+    /// Ignores a new Reply-To and new outside copies in an unverified mail of the thread's customer. A forger could
+    /// otherwise open a thread in the customer's name, and then divert its replies.
     mutating func keepReplyAddress(inThread key: String, at mailbox: Mailbox, _ context: ChannelContext) async throws {
         let others = otherReplyAddresses(at: mailbox)
-        guard isSenderUnverified == true, !others.isEmpty, let thread = try await context.thread(key),
-            thread.address == from
+        let copies = outsideCopies(at: mailbox)
+        guard isSenderUnverified == true, !others.isEmpty || !copies.isEmpty,
+            let thread = try await context.thread(key), thread.address == from
         else { return }
-        let previous = try await thread.receivedDetails(in: context.services.database).first { $0["from"] == from }
-        guard !Set(others).isSubset(of: (previous?["replyTo"] ?? "").split(separator: "\n").map(String.init)) else {
-            return
+        let writer = from
+        let earlier = try await thread.receivedDetails(in: context.services.database).filter { $0["from"] == writer }
+        var known = try await Set(Self.sentRecipients(inThread: key, context))
+        for mail in earlier {
+            let unused = ReceivedMessage.addresses("ignoredReplyTo", in: mail)
+            known.formUnion(Set(ReceivedMessage.parties(in: mail)).subtracting(unused))
         }
-        details["ignoredReplyTo"] = details.removeValue(forKey: "replyTo")
+        var ignored = Set(copies).subtracting(known)
+        if !Set(others).isSubset(of: ReceivedMessage.addresses("replyTo", in: earlier.first ?? [:])) {
+            ignored.formUnion(others)
+            details["replyTo"] = nil
+        }
+        if !ignored.isEmpty { details["ignoredReplyTo"] = ignored.sorted().joined(separator: "\n") }
+    }
+
+    private static func sentRecipients(inThread key: String, _ context: ChannelContext) async throws -> [String] {
+        guard let conversation = try await context.conversation(ofThread: key) else { return [] }
+        let database = context.services.database
+        let sent = try await OutgoingMail.list(in: conversation, limit: MailSender.historyLimit, database)
+        return sent.flatMap(\.heading.recipients)
     }
 
     /// Marks a mail that is not from the thread's customer. Its writer is a stranger unless the thread's mail has
@@ -67,11 +94,8 @@ extension IncomingMessage {
         allowsAutomaticResponse = false
         let database = context.services.database
         let known = try await thread.receivedDetails(in: database).filter { $0["isStranger"] == nil }
-        var parties = known.flatMap(ReceivedMessage.parties)
-        if let conversation = try await context.conversation(ofThread: key) {
-            let sent = try await OutgoingMail.list(in: conversation, limit: MailSender.historyLimit, database)
-            parties += sent.flatMap(\.heading.recipients)
-        }
+        let sent = try await Self.sentRecipients(inThread: key, context)
+        let parties = known.flatMap(ReceivedMessage.parties) + sent
         if !parties.contains(from) { details["isStranger"] = "true" }
     }
 

@@ -31,6 +31,7 @@ struct MailHeading: APIModel {
         if let details { subject = Self.prefixed(HeaderText.line(details["subject"] ?? ""), for: action) }
         guard action != .forward else { return }
         for candidate in [details?["replyTo"], details?["from"], customer] where to.isEmpty { to = others(candidate) }
+        seen.formUnion(ReceivedMessage.addresses("ignoredReplyTo", in: details ?? [:]).compactMap(HeaderText.address))
         if action == .replyAll { cc = others(details?["to"]) + others(details?["cc"]) }
     }
 

@@ -10,6 +10,10 @@ extension ReceivedMessage {
     }
 
     static func parties(in details: [String: String]) -> [String] {
-        ["from", "replyTo", "to", "cc"].flatMap { (details[$0] ?? "").split(separator: "\n").map(String.init) }
+        ["from", "replyTo", "to", "cc"].flatMap { addresses($0, in: details) }
+    }
+
+    static func addresses(_ name: String, in details: [String: String]) -> [String] {
+        (details[name] ?? "").split(separator: "\n").map(String.init)
     }
 }

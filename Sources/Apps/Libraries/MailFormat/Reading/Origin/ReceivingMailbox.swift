@@ -26,6 +26,12 @@ package struct ReceivingMailbox: Sendable {
     func isInternal(_ address: String) -> Bool {
         owns(address) || staffDomains.contains { $0.isRelatedDomain(address.mailDomain) }
     }
+
+    /// Whether the address belongs neither to the mailbox's organization nor to that of a mail's writer.
+    package func isOutsider(_ address: String, to writer: String) -> Bool {
+        let domain = writer.mailDomain
+        return !isInternal(address) && (Self.publicDomains.contains(domain) || domain != address.mailDomain)
+    }
 }
 
 extension String {
