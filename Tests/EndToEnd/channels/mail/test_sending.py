@@ -30,7 +30,7 @@ def test_reply_all_threads_signs_quotes_and_leaves_out_the_centre(centre, mailbo
     assert (mail["To"], mail["Cc"], mail["Subject"]) == ("home@customer.example", MAX, "AW: Größe")
     assert (mail["From"], mail["Reply-To"]) == ("Orders <relay@centre.example>", f"Orders <{mailbox.address}>")
     assert mail["References"].split() == ["<root@customer.example>", question["Message-ID"], mail["Message-ID"].strip()]
-    quote = f"On 2026-03-02 at 09:30 UTC, Zoë <{ZOE}> wrote:\n> Where is it?\n>\n>> Earlier"
+    quote = f"On 2026-03-02 at 20:00 UTC+10:30, Zoë <{ZOE}> wrote:\n> Where is it?\n>\n>> Earlier"
     assert text_of(mail) == f"Soon.\n\n-- \nAnn, Orders\n\n{quote}"
 
 

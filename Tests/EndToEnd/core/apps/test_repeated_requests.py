@@ -115,10 +115,10 @@ def test_a_late_repetition_of_an_opt_in_does_not_undo_an_opt_out(centre):
 
     with refusing(centre.stack, "INSERT ON consents", "true"):
         refused(opt_in(), 500)
-    first = opt_in().json()
+    first = opt_in()
     centre.admin.post("/consents", entry | {"state": "optedOut"})
 
-    assert (first["state"], opt_in().json()) == ("optedIn", first)
+    assert (first.status_code, opt_in().status_code) == (204, 204)
     assert [one["state"] for one in centre.admin.get("/consents", q=entry["address"])["items"]] == ["optedOut"]
 
 

@@ -31,7 +31,9 @@ struct MailHeading: APIModel {
         if let details { subject = Self.prefixed(HeaderText.line(details["subject"] ?? ""), for: action) }
         guard action != .forward else { return }
         for candidate in [details?["replyTo"], details?["from"], customer] where to.isEmpty { to = others(candidate) }
-        seen.formUnion(ReceivedMessage.addresses("ignoredReplyTo", in: details ?? [:]).compactMap(HeaderText.address))
+        // A copy to the group that has relayed the mail would reach all its members, and this mailbox again.
+        let omitted = ["ignoredReplyTo", "relay"].flatMap { ReceivedMessage.addresses($0, in: details ?? [:]) }
+        seen.formUnion(omitted.compactMap(HeaderText.address))
         if action == .replyAll { cc = others(details?["to"]) + others(details?["cc"]) }
     }
 
