@@ -6,6 +6,7 @@ import subprocess
 from collections.abc import Callable, Iterable, Iterator
 
 from support.api import Api
+from support.processes import postgres_program
 from support.settling import hurry
 from support.stack import Stack
 from support.waiting import until_equal
@@ -26,7 +27,7 @@ def database_url(stack: Stack) -> str:
 
 def postgres_client(stack: Stack, program: str, *arguments: str) -> str:
     """Runs `psql` or `pg_dump` on the stack's database and returns the output."""
-    command = [program, "-d", database_url(stack), *arguments]
+    command = [str(postgres_program(program)), "-d", database_url(stack), *arguments]
     return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout
 
 

@@ -12,7 +12,7 @@ from typing import Self
 import psutil
 
 from support.ports import reserve_port
-from support.processes import Child, temporary_folder
+from support.processes import Child, postgres_program, temporary_folder
 from support.waiting import until, until_equal
 
 PASSWORD = "password-of-the-test-database"
@@ -25,7 +25,6 @@ class Postgres:
         self._port = reserve_port()
         self.address = f"{host}:{self._port}"
         self.url = f"postgresql://tandem:{PASSWORD}@{self.address}/postgres"
-        self._programs = max(Path("/usr/lib/postgresql").glob("*/bin"), key=lambda path: float(path.parent.name))
         self._directory = temporary_folder()
         # PostgreSQL refuses to run as root.
         self._user = "postgres" if os.getuid() == 0 else None
@@ -35,10 +34,10 @@ class Postgres:
             shutil.chown(self._directory, self._user)
         (self._directory / "password").write_text(PASSWORD)
         options = ["--username=tandem", "--pwfile=password", "--auth=scram-sha-256", "--encoding=UTF8", "--no-sync"]
-        command = [str(self._programs / "initdb"), *options, "--locale=C.UTF-8", "data"]
+        command = [str(postgres_program("initdb")), *options, "--locale=C.UTF-8", "data"]
         if self._primary:
             options = ["--write-recovery-conf", "--checkpoint=fast", "--no-sync", "--pgdata=data"]
-            command = [str(self._programs / "pg_basebackup"), *options, "-d", self._primary.url]
+            command = [str(postgres_program("pg_basebackup")), *options, "-d", self._primary.url]
         subprocess.run(command, cwd=self._directory, user=self._user, check=True, capture_output=True)
         (self._directory / "data/pg_hba.conf").write_text("host all,replication all samenet scram-sha-256\n")
         self._start()
@@ -57,11 +56,11 @@ class Postgres:
     def _start(self) -> None:
         options = ["-D", "data", "-h", self._host, "-p", str(self._port), "-k", ""]
         log = self._directory / "postgres.log"
-        self._server = Child([self._programs / "postgres", *options], log, self._directory, self._user)
+        self._server = Child([postgres_program("postgres"), *options], log, self._directory, self._user)
 
         def has_started() -> bool:
             self._server.check_running()
-            return subprocess.run([self._programs / "pg_isready", "-q", "-d", self.url], check=False).returncode == 0
+            return subprocess.run([postgres_program("pg_isready"), "-q", "-d", self.url], check=False).returncode == 0
 
         until(has_started, "PostgreSQL to be ready")
 
@@ -76,7 +75,14 @@ class Postgres:
 
     def execute(self, *statements: str) -> str:
         """Runs each statement in a transaction of its own, and returns the output."""
-        command = ["psql", self.url, "-qAt", "-v", "ON_ERROR_STOP=1", *(f"--command={text}" for text in statements)]
+        command = [
+            postgres_program("psql"),
+            self.url,
+            "-qAt",
+            "-v",
+            "ON_ERROR_STOP=1",
+            *(f"--command={text}" for text in statements),
+        ]
         return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
 
     def offer_tls(self, certificate: Path, key: Path) -> None:
@@ -101,7 +107,7 @@ class Postgres:
 
     def convert_dump(self, dump: Path, data: Path) -> None:
         """Loads a dump, stops for good, and leaves a data folder for the PostgreSQL that tandem-apps runs."""
-        command = ["psql", "-qX1", "-v", "ON_ERROR_STOP=1", "-d", self.url, "-f", dump]
+        command = [postgres_program("psql"), "-qX1", "-v", "ON_ERROR_STOP=1", "-d", self.url, "-f", dump]
         subprocess.run(command, check=True, stdout=subprocess.DEVNULL)
         self._server.stop(signal.SIGINT)
         (self._directory / "data/pg_hba.conf").write_text("local all all trust\n")

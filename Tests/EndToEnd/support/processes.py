@@ -27,6 +27,11 @@ def program(name: str) -> Path:
     return path
 
 
+def postgres_program(name: str) -> Path:
+    """Returns the program itself. The one in PATH is a Perl script, which costs more than most statements."""
+    return max(Path("/usr/lib/postgresql").glob("*/bin"), key=lambda path: float(path.parent.name)) / name
+
+
 def temporary_folder(on_disk: bool = False) -> Path:
     """Creates a folder, in memory if there is room: a busy disk slows every commit and the clean-up."""
     has_room = MEMORY.is_dir() and shutil.disk_usage(MEMORY).free > 4 * 2**30
