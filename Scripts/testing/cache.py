@@ -16,6 +16,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
+from testing.compiling import run_build
 from testing.runner import ROOT
 from testing.snapshot import Snapshot
 
@@ -114,7 +115,7 @@ def tree_with(snapshot: Snapshot) -> Iterator[None]:
 
 
 def compile_in(root: Path, *arguments: str) -> None:
-    subprocess.run([root / "Scripts/build", "--in-place", *arguments], check=True)
+    run_build([root / "Scripts/build", "--in-place", *arguments])
 
 
 def provide_quick(part: str) -> None:
