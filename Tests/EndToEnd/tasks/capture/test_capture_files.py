@@ -146,8 +146,9 @@ def test_written_dates_and_numbers_read_back_and_noise_gets_a_result(capture, wo
     noise = [
         "".join(c if c in "A|" or chance.random() < 0.8 else chance.choice("09.,:-e( ½") for c in row) for row in rows
     ]
+    file = "\n".join(["name|dueDate|amount", *rows, *noise])
 
-    tasks = capture.batch("\n".join(["name|dueDate|amount", *rows, *noise]), dateOrder=order, decimalMark=mark)
+    tasks = capture.batch(file, dateOrder=order, decimalMark=mark, timeZone="UTC")
 
     items = [work.read(task["item"]) for task in tasks[: len(rows)]]
     assert [datetime.fromisoformat(item["dueDate"]) for item in items] == times
