@@ -23,6 +23,7 @@ from support.flow_runs import CONCEALED, step
 from support.json_server import Reply
 from support.knowledge import ANYTHING_ELSE, FAILURE, GOODBYE, HAND_OVER, QUESTION, REFUND_ANSWER, REFUND_QUESTION, slot
 from support.waiting import until, until_equal
+from support.zone import ZONE
 
 dialogflow = pytest.mark.parametrize("service", ["dialogflow-es", "dialogflow-cx"], indirect=True)
 lex = pytest.mark.parametrize("service", ["lex"], indirect=True)
@@ -89,7 +90,7 @@ def test_the_service_gets_masked_text_of_its_length_the_zone_and_the_flows_value
 
     first, second = map(json.dumps, service.turns)
     assert '"tier": "gold"' in first and "gold" not in second
-    assert "My card is" in second and "4111" not in second and "UTC" in second.replace("GMT", "UTC")
+    assert "My card is" in second and "4111" not in second and ZONE.key in second
 
 
 def test_a_value_that_does_not_fit_its_slot_is_a_failure_and_no_task(trial, service):
