@@ -113,7 +113,7 @@ def test_pages_neither_skip_nor_repeat(api, legs, sort):
 
 
 def test_no_data_differs_from_zero(api):
-    night = report(api, "queues", **{"from": "2025-04-04T01:00", "to": "2025-04-04T05:00"})
+    night = report(api, "queues", **{"from": "2025-04-04T01:00Z", "to": "2025-04-04T05:00Z"})
     mail = report(api, "queues", **PERIOD, filters={"queue": ["mail"]}, columns=["abandoned", "averageAbandonSeconds"])
 
     assert (night["hasData"], night["rows"], night["totals"]) == (False, [], {})

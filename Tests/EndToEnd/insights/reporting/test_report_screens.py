@@ -1,7 +1,7 @@
 """The Reports area in a browser."""
 
 import re
-from datetime import UTC, datetime
+from datetime import datetime
 
 import pytest
 from playwright.sync_api import expect
@@ -10,6 +10,7 @@ from support.browser import PHONE, assert_accessible
 from support.navigation import choose_page
 from support.report_data import Team, load_history
 from support.waiting import until_equal
+from support.zone import ZONE
 
 # Unlike "today", this period still covers a test that runs across midnight.
 RECENT = "period=last7Days"
@@ -183,7 +184,7 @@ def test_a_shared_dashboard_follows_the_queue_and_can_be_copied(centre, people):
 def test_every_view_has_details_filters_zones_and_pages(stack, centre, people):
     ann, skill, code = centre.agent("Ann Lee").id, centre.skill(centre.division), centre.wrap_up_code("Sold")
     teams = [Team(centre.queue(name), centre.division, [ann], ["chat", "voice"], [skill], [code]) for name in "AB"]
-    load_history(stack, teams, 300, days=2, end=datetime(2026, 1, 7, tzinfo=UTC))
+    load_history(stack, teams, 300, days=2, end=datetime(2026, 1, 7, tzinfo=ZONE))
     supervisor, period = centre.user("Sue Park", ["supervisor"]), {"from": "2026-01-05", "to": "2026-01-07"}
     page = people.signed_in(supervisor, "/reports/interactions?from=2026-01-05&to=2026-01-07")
 
@@ -198,14 +199,14 @@ def test_every_view_has_details_filters_zones_and_pages(stack, centre, people):
         expect(column(page, 1).first).to_have_text("Mon 5 Jan, 08:00")
         assert_accessible(page)
 
-    page.get_by_label("Time zone").select_option("Asia/Tokyo")
-    expect(column(page, 1).first).to_have_text("Mon 5 Jan, 17:00")
+    page.get_by_label("Time zone").select_option("Asia/Kabul")
+    expect(column(page, 1).first).to_have_text("Mon 5 Jan, 02:00")
     button(page, "More filters").click()
     tick(page, "Conversation type", "Chat")
     tick(page, "Division", centre.division)
     tick(page, "Columns", "Longest wait")
     page.reload()
-    query = {"view": "queues", "timeZone": "Asia/Tokyo", "filters": {"queue": [teams[0].queue], "mediaType": ["chat"]}}
+    query = {"view": "queues", "timeZone": "Asia/Kabul", "filters": {"queue": [teams[0].queue], "mediaType": ["chat"]}}
     report = supervisor.api.post("/reports/query", query | period | {"interval": "hour"})
     expect(tile(page, "Offered").get_by_role("link")).to_have_text(f"{report['totals']['offered']:.0f}")
     expect(page.get_by_role("columnheader").last).to_have_text("Longest wait")

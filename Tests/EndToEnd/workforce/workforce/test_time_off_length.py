@@ -10,6 +10,7 @@ from support.fixtures import own_stack
 from support.hours import ALWAYS, clear_hours, holiday, set_hours
 from support.report_api import report
 from support.workforce import OFFICE_SHIFT, WEEK, days, request_time_off
+from support.zone import ZONE
 
 stack = own_stack()
 
@@ -20,7 +21,7 @@ PART_TIME = OFFICE_SHIFT | {"minimumPaidMinutes": 240, "maximumPaidMinutes": 360
 @pytest.fixture
 def good_friday(centre, workforce):
     friday = workforce.start + timedelta(4)
-    set_hours(centre, ALWAYS, holiday(friday))
+    set_hours(centre, ALWAYS, holiday(friday), zone=ZONE.key)
     yield friday
     clear_hours(centre)
 
