@@ -52,8 +52,10 @@ def test_CE05_check_6_only_an_identified_customer_gets_the_personal_answer(centr
     gold = [{"fact": "segment", "isOneOf": ["gold"]}]
     text = "Dear {{name|customer}}, you come first."
     centre.create("treatments", "Gold", queues=[centre.queue()], conditions=gold, acknowledgement=text)
+    mailbox.connect(centre.queue(), {"acknowledgement": "We have your email."}, authenticationServer="mx.test")
 
-    mailbox.write(known, "Hello")
+    # The record's name is told only to a proved sender.
+    mailbox.send(known, "Hello", Authentication_Results="mx.test; dmarc=pass")
     mailbox.write(unknown, "Hello")
 
     until_equal(lambda: mailbox.texts(known), ["Dear Cleo, you come first."])

@@ -43,8 +43,9 @@ def test_token_and_streams_end_and_statistics_stay_in_the_division() -> None:
         until_equal(lambda: admin.get(chat)["state"], "ended")
         admin.delete("/agents/ida")
         admin.delete("/queues/help")
-        for group in ("queue", "agent"):
-            assert caller("supervisor").get("/statistics", groupBy=group)["items"][0]["answered"] == 2
+        # The chat's return is no new entry into the queue, so its second answer counts only for the agent.
+        for group, answered in {"queue": 1, "agent": 2}.items():
+            assert caller("supervisor").get("/statistics", groupBy=group)["items"][0]["answered"] == answered
             assert caller("supervisor", division="other").get("/statistics", groupBy=group)["items"] == []
 
 

@@ -1,6 +1,8 @@
 """From an empty installation to the first chat, in the browser alone."""
 
 import re
+from datetime import datetime
+from zoneinfo import ZoneInfo
 
 from playwright.sync_api import expect
 
@@ -43,6 +45,8 @@ def describe_organization(stack, guide):
 
 
 def test_the_printed_link_and_the_guide_lead_one_person_to_the_first_chat(stack, centre, people):
+    # A new installation has no zone, so the guide suggests the browser's.
+    stack.admin.put("/organization", {"timeZone": None})
     page = people.anonymous(locale="de-CH", timezone_id="Europe/Zurich")
     # The browser's locale suggests the organization's language. The screens' language is a choice of its own.
     page.goto("/sign-in")
@@ -92,7 +96,8 @@ def test_the_printed_link_and_the_guide_lead_one_person_to_the_first_chat(stack,
     # This queue and agent have no division, unlike those of the tests of reports and replays.
     wait_for_totals(stack.api("supervisor", divisions=["north"]), "queues", answered=1)
     [chat] = stack.admin.get("/conversations", queue="support")["items"]
-    day = {"date": chat["segments"][-1]["connectedAt"][:10], "seeds": 1}
+    answered = datetime.fromisoformat(chat["segments"][-1]["connectedAt"]).astimezone(ZoneInfo("Europe/Zurich"))
+    day = {"date": answered.date().isoformat(), "seeds": 1}
     once = {"mean": 1, "low": 1, "high": 1}
     until_equal(lambda: replay(stack.admin, day)["total"]["unchanged"].get("answered"), once)
 

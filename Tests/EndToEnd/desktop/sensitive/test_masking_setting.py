@@ -11,6 +11,7 @@ from support.instance import Instance
 from support.postgres import Postgres
 from support.released import ReleaseNodes
 from support.waiting import until, until_equal
+from support.zone import ZONE
 
 stack = own_stack()
 
@@ -66,7 +67,7 @@ def test_an_administrator_switches_masking_off_and_on(stack, centre, people):
     switch.click()
     page.get_by_role("button", name="Stop masking").click()
     expect(switch).not_to_be_checked()
-    assert stack.admin.get("/organization") == {"country": "DE", "cardNumbers": "keep"}
+    assert stack.admin.get("/organization") == {"country": "DE", "timeZone": ZONE.key, "cardNumbers": "keep"}
     until_equal(lambda: (stored(stack.admin, card.text), chat.add_note(card.text)["text"]), (card.text, card.text))
 
     switch.click()
